@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -261,8 +262,9 @@ final class Partitions {
     }
 
     private String text(OffsetDateTime start) {
-        String day = String.format("%04d%02d%02d", start.getYear(), start.getMonthValue(), start.getDayOfMonth());
-        return width == ChronoUnit.HOURS ? day + String.format("%02d", start.getHour()) : day;
+        String day =
+                String.format(Locale.ROOT, "%04d%02d%02d", start.getYear(), start.getMonthValue(), start.getDayOfMonth());
+        return width == ChronoUnit.HOURS ? day + String.format(Locale.ROOT, "%02d", start.getHour()) : day;
     }
 
     private static OffsetDateTime start(String partition) {

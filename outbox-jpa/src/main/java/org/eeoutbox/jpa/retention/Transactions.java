@@ -15,7 +15,7 @@ import org.eeoutbox.jpa.store.TableNames;
 final class Transactions {
 
     private static final String ALONE =
-            "SELECT version, %s, %s FROM outbox_schema WHERE version = %d FOR UPDATE SKIP LOCKED";
+            "SELECT version, %s, %s FROM outbox_schema WHERE version = %s FOR UPDATE SKIP LOCKED";
 
     /** Who has locked an old row may keep it for long; the others of its table wait then, and the other tables do not. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);

@@ -15,6 +15,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -35,6 +36,8 @@ import org.eeoutbox.spi.PublishedArchive;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What retention must do on every database. */
 abstract class RetentionContract {
@@ -84,6 +87,21 @@ abstract class RetentionContract {
         assertThat(count("outbox_published")).isEqualTo(10);
         assertThat(texts("SELECT reason FROM outbox_audit")).containsExactly("new");
         assertThat(texts("SELECT event_id FROM outbox_inbox")).containsExactly("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ar-EG", "fa-IR", "th-TH-u-nu-thai", "tr-TR"})
+    void retentionWorksInAnyDefaultLocale(String tag) throws SQLException {
+        published(OffsetDateTime.now().minusHours(25), 3);
+        published(OffsetDateTime.now().minusHours(23), 2);
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.forLanguageTag(tag));
+        try {
+            retention(Duration.ofDays(1)).run();
+        } finally {
+            Locale.setDefault(before);
+        }
+        assertThat(count("outbox_published")).isEqualTo(2);
     }
 
     @Test
