@@ -15,6 +15,8 @@
     <automatic.module.name>org.eeoutbox.tests.channels</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <it.default>Kafka*IT</it.default>
+    <it.smoke>Amqp*IT</it.smoke>
   </properties>
 
   <dependencies>

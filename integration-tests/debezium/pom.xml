@@ -16,6 +16,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <debezium.version>3.6.1.Final</debezium.version>
+    <it.smoke>DebeziumIT</it.smoke>
   </properties>
 
   <dependencies>

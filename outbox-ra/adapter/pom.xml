@@ -13,6 +13,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.ra</automatic.module.name>
+    <it.smoke>FollowerIT</it.smoke>
   </properties>
 
   <dependencies>
@@ -59,6 +60,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -72,13 +77,8 @@
 
   <profiles>
     <profile>
-      <!-- The same on the other versions, one after the other; not where single tests are asked for. -->
-      <id>postgresql-versions</id>
-      <activation>
-        <property>
-          <name>!it.test</name>
-        </property>
-      </activation>
+      <!-- The same on the other versions, one after the other. -->
+      <id>full</id>
       <build>
         <plugins>
           <plugin>

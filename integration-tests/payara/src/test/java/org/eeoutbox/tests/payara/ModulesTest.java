@@ -12,7 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "org.eeoutbox", importOptions = DoNotIncludeTests.class)
 class ModulesTest {
 
-    private static final String[] API = {"org.eeoutbox", "org.eeoutbox.spi", "org.eeoutbox.operations"};
+    private static final String[] API = {"org.eeoutbox", "org.eeoutbox.spi..", "org.eeoutbox.operations", "org.eeoutbox.internal"};
     private static final String JPA = "org.eeoutbox.jpa..";
     private static final String RELAY = "org.eeoutbox.relay..";
 
@@ -24,7 +24,9 @@ class ModulesTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "org.eeoutbox",
-                    "org.eeoutbox.spi",
+                    "org.eeoutbox.spi..",
+"org.eeoutbox.internal",
+"org.jspecify.annotations",
                     "org.eeoutbox.operations",
                     "java..",
                     "javax.crypto..",
