@@ -97,7 +97,8 @@ public final class ChildJvm implements AutoCloseable {
     /** Sends any other signal, by its name without SIG. */
     void signal(String name) {
         try {
-            int status = new ProcessBuilder("kill", "-" + name, Long.toString(pid()))
+            // The shell's built-in: a minimal system has no kill program.
+            int status = new ProcessBuilder("sh", "-c", "kill -s " + name + " " + pid())
                     .start()
                     .waitFor();
             if (status != 0) {

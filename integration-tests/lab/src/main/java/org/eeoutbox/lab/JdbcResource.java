@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * @param dataSourceClass the driver's {@link javax.sql.DataSource}, or its {@link javax.sql.XADataSource}
  * @param properties bean properties of that class; none may be empty, which Payara's commands cannot say
  * @param poolSize the largest number of connections
- * @param validated whether the pool looks whether a connection still works before it hands it out; PostgreSQL alone
+ * @param validated whether the pool looks whether a connection still works before it hands it out
  */
 public record JdbcResource(
         String jndiName, String dataSourceClass, Map<String, String> properties, int poolSize, boolean validated) {
@@ -19,7 +19,7 @@ public record JdbcResource(
     private static final int DEFAULT_POOL_SIZE = 32;
 
     private static final String VALIDATION = " --isconnectvalidatereq=true --validationmethod=custom-validation"
-            + " --validationclassname=org.glassfish.api.jdbc.validation.PostgresConnectionValidation --maxwait=10000";
+            + " --maxwait=10000 --validationclassname=org.glassfish.api.jdbc.validation.";
 
     /**
      * Copies the properties.
@@ -46,14 +46,14 @@ public record JdbcResource(
     }
 
     /**
-     * A resource for a PostgreSQL server.
+     * A resource for a database server.
      *
      * @param jndiName the JNDI name
      * @param server the running server
      * @return the resource, with at most 32 connections
      */
-    public static JdbcResource of(String jndiName, Postgres server) {
-        return of(jndiName, "org.postgresql.ds.PGSimpleDataSource", server.jdbcUrl(), server.user(), server.password());
+    public static JdbcResource of(String jndiName, DatabaseServer server) {
+        return of(jndiName, server.product().dataSourceClass(), server.jdbcUrl(), server.user(), server.password());
     }
 
     /**
@@ -105,9 +105,16 @@ public record JdbcResource(
                         .collect(Collectors.joining(":"));
         String type = dataSourceClass.endsWith("XADataSource") ? "javax.sql.XADataSource" : "javax.sql.DataSource";
         return "create-jdbc-connection-pool --restype=" + type + " --datasourceclassname=" + dataSourceClass
-                + " --maxpoolsize=" + poolSize + (validated ? VALIDATION : "") + " --property=" + list + " " + pool
+                + " --maxpoolsize=" + poolSize + (validated ? VALIDATION + validator() : "") + " --property=" + list
+                + " " + pool
                 + "\n"
                 + "create-jdbc-resource --connectionpoolid=" + pool + " " + jndiName + "\n";
+    }
+
+    private String validator() {
+        return dataSourceClass.startsWith("org.postgresql.")
+                ? "PostgresConnectionValidation"
+                : "MySQLConnectionValidation";
     }
 
     /** In a property list of asadmin a bare colon or equals sign separates. */

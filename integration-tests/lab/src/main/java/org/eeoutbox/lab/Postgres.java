@@ -1,6 +1,7 @@
 package org.eeoutbox.lab;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.zonky.test.db.postgres.util.LinuxUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * A PostgreSQL server on the loopback interface. Commits are durable ({@code fsync=on}) unless the builder says
  * otherwise. Thread-safe once started, except {@link #close()}.
  */
-public final class Postgres implements AutoCloseable {
+public final class Postgres implements DatabaseServer {
 
     /** User and database: the superuser of a fresh cluster, which asks for no password. */
     private static final String NAME = "postgres";
@@ -52,13 +53,9 @@ public final class Postgres implements AutoCloseable {
         return new Builder();
     }
 
-    /**
-     * The URL of the database, without user and password.
-     *
-     * @return a JDBC URL
-     */
-    public String jdbcUrl() {
-        return "jdbc:postgresql://127.0.0.1:" + port() + "/" + NAME;
+    @Override
+    public DatabaseProduct product() {
+        return DatabaseProduct.POSTGRESQL;
     }
 
     /**
@@ -66,6 +63,7 @@ public final class Postgres implements AutoCloseable {
      *
      * @return the port on 127.0.0.1
      */
+    @Override
     public int port() {
         return server.getPort();
     }
@@ -75,6 +73,7 @@ public final class Postgres implements AutoCloseable {
      *
      * @return the user's name
      */
+    @Override
     public String user() {
         return NAME;
     }
@@ -84,6 +83,7 @@ public final class Postgres implements AutoCloseable {
      *
      * @return the password
      */
+    @Override
     public String password() {
         return NAME;
     }
@@ -93,6 +93,7 @@ public final class Postgres implements AutoCloseable {
      *
      * @return a data source for the superuser
      */
+    @Override
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(jdbcUrl());
@@ -107,6 +108,7 @@ public final class Postgres implements AutoCloseable {
      *
      * @throws IllegalStateException if it does not come up
      */
+    @Override
     public void crash() {
         restart("immediate");
     }
@@ -123,7 +125,7 @@ public final class Postgres implements AutoCloseable {
 
     private void restart(String mode) {
         List<String> command = new ArrayList<>();
-        if (System.getProperty("user.name").equals("root")) {
+        if (LinuxUtils.isUnshareAvailable()) {
             // Under another user, as it was started: PostgreSQL refuses to run as root.
             command.addAll(List.of("unshare", "-U"));
         }
@@ -157,7 +159,9 @@ public final class Postgres implements AutoCloseable {
     /** The program that controls the server lies beside it; the library that has unpacked them does not tell where. */
     private Path controller() {
         try {
-            return Path.of("/proc", Long.toString(pid()), "exe").toRealPath().resolveSibling("pg_ctl");
+            // The server records its command line there: the program's path, then each argument in quotes.
+            String command = Files.readString(directory.resolve("postmaster.opts"));
+            return Path.of(command.substring(0, command.indexOf(" \""))).resolveSibling("pg_ctl");
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot find the running PostgreSQL of " + directory, e);
         }

@@ -11,6 +11,13 @@ import org.junit.jupiter.api.Test;
 class MariaDbIT {
 
     @Test
+    void recoversFromACrash() throws SQLException {
+        try (MariaDb server = MariaDb.start()) {
+            CrashRecovery.assertOnlyCommitsSurvive(server);
+        }
+    }
+
+    @Test
     void answersWithItsOwnDefaultsInAnotherTimeZone() throws SQLException {
         try (MariaDb mariaDb = MariaDb.start();
                 Connection connection = mariaDb.dataSource().getConnection();

@@ -13,6 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresIT {
 
     @Test
+    void recoversFromACrash() throws SQLException {
+        try (Postgres server = Postgres.start()) {
+            CrashRecovery.assertOnlyCommitsSurvive(server);
+        }
+    }
+
+    @Test
     void keepsItsDataInAGivenDirectory(@TempDir Path directory) throws SQLException {
         try (Postgres postgres = Postgres.builder().dataDirectory(directory).start()) {
             run(postgres, "create table kept (n int)");

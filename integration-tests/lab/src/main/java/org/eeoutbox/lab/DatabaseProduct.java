@@ -1,0 +1,56 @@
+package org.eeoutbox.lab;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/** The database servers of the lab, and their JDBC drivers. */
+@NullMarked
+public enum DatabaseProduct {
+    POSTGRESQL("org.postgresql.ds.PGSimpleDataSource", "postgres"),
+    MARIADB("org.mariadb.jdbc.MariaDbDataSource", "test"),
+    MYSQL("com.mysql.cj.jdbc.MysqlDataSource", "test");
+
+    private final String dataSourceClass;
+    private final String database;
+
+    DatabaseProduct(String dataSourceClass, String database) {
+        this.dataSourceClass = dataSourceClass;
+        this.database = database;
+    }
+
+    /**
+     * The product with the given {@link #id()}.
+     *
+     * @param setting the option or property that the id comes from, for the error message
+     * @throws IllegalArgumentException if there is none
+     */
+    public static DatabaseProduct parse(String setting, String id) {
+        for (DatabaseProduct product : values()) {
+            if (product.id().equals(id)) {
+                return product;
+            }
+        }
+        throw new IllegalArgumentException(setting + " takes postgresql, mariadb or mysql, not '" + id + "'");
+    }
+
+    /** The name in JDBC URLs, in options and in the path of the DDL. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The URL of the lab's database at a port, which may be a proxy's. */
+    public String jdbcUrl(int port) {
+        return "jdbc:" + id() + "://127.0.0.1:" + port + "/" + database;
+    }
+
+    /** The name of the driver's {@link javax.sql.DataSource}. */
+    public String dataSourceClass() {
+        return dataSourceClass;
+    }
+
+    /** The driver's jar. */
+    public Path driverJar() {
+        return Classpath.jar(dataSourceClass);
+    }
+}
