@@ -37,6 +37,7 @@ public final class AesGcmProtector implements PayloadProtector {
             "'" + KEYS_KEY + "' must be one or several name:key, separated by commas; the name"
                     + " has up to 100 letters or digits, the key is Base64 of 16, 24 or 32 random bytes.";
 
+    private static final String KEY_NAME = "[A-Za-z0-9]{1,100}";
     private static final int NONCE = 12;
     private static final int TAG_BITS = 128;
 
@@ -47,7 +48,7 @@ public final class AesGcmProtector implements PayloadProtector {
     private AesGcmProtector(String[] entries) {
         for (String entry : entries) {
             String[] parts = entry.strip().split(":", -1);
-            if (parts.length != 2 || !parts[0].matches("[A-Za-z0-9]{1,100}")) {
+            if (parts.length != 2 || !parts[0].matches(KEY_NAME)) {
                 throw new OutboxConfigurationException(RULE);
             }
             if (keys.put(parts[0], key(parts[1])) != null) {
@@ -83,7 +84,33 @@ public final class AesGcmProtector implements PayloadProtector {
      * @throws OutboxConfigurationException if the keys cannot be used; shows none of them
      */
     public static Optional<AesGcmProtector> of(Config config) {
-        return config.getOptionalValue(KEYS_KEY, String.class).map(keys -> new AesGcmProtector(keys.split(",")));
+        return config.getOptionalValue(KEYS_KEY, String.class).map(AesGcmProtector::withKeys);
+    }
+
+    /**
+     * A protector for a program without MicroProfile Config.
+     *
+     * @param keys in the format of {@value #KEYS_KEY}
+     * @return a protector that encrypts with the first key
+     * @throws OutboxConfigurationException if the keys cannot be used; shows none of them
+     */
+    public static AesGcmProtector withKeys(String keys) {
+        return new AesGcmProtector(keys.split(","));
+    }
+
+    /**
+     * Whether bytes have the format of a protected payload. This needs no key and proves no authenticity.
+     *
+     * @param payload any bytes
+     * @return {@code false} for all UTF-8 text, and for bytes that do not begin with a key's name
+     */
+    public static boolean isEnvelope(byte[] payload) {
+        int length = payload.length == 0 ? 0 : payload[0];
+        return length > 0
+                && payload.length >= 1 + length + NONCE + TAG_BITS / 8
+                && new String(payload, 1, length, StandardCharsets.UTF_8).matches(KEY_NAME)
+                && !Arrays.equals(
+                        payload, new String(payload, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

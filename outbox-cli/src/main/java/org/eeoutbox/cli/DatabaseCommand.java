@@ -1,5 +1,6 @@
 package org.eeoutbox.cli;
 
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.eeoutbox.operations.OutboxOperations;
 import picocli.CommandLine.Mixin;
@@ -57,6 +58,10 @@ abstract class DatabaseCommand implements Callable<Integer> {
                 ? new JsonReport(spec.commandLine().getOut())
                 : new TableReport(spec.commandLine().getOut());
         return run(database.operations(parent.environment()), report);
+    }
+
+    final Map<String, String> environment() {
+        return parent.environment();
     }
 
     final ParameterException bad(String message) {

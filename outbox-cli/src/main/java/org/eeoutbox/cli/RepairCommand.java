@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,6 +25,8 @@ import picocli.CommandLine.Parameters;
         usageHelpAutoWidth = true)
 final class RepairCommand extends ChangeCommand {
 
+    private static final int MAX_MIB = 256;
+
     @Parameters(paramLabel = "ID", description = "The event.")
     private UUID id;
 
@@ -34,6 +38,14 @@ final class RepairCommand extends ChangeCommand {
 
     @Option(names = "--content-type", paramLabel = "TYPE", description = "Another media type, with a payload.")
     private String contentType;
+
+    @Option(
+            names = "--raw",
+            description = "Do not convert or validate the payload. An encrypted event's payload is still encrypted.")
+    private boolean raw;
+
+    @Mixin
+    private KeyOptions keys;
 
     static final class Payload {
 
@@ -79,23 +91,35 @@ final class RepairCommand extends ChangeCommand {
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        return report(report, List.of(operations.repair(id, repair(), intent)));
+        return report(report, List.of(operations.repair(id, repair(operations), intent)));
     }
 
-    private Repair repair() {
+    private Repair repair(OutboxOperations operations) {
         Map<String, String> all = headers.none ? Map.of() : headers.named;
         if (payload.file == null && !payload.tombstone) {
             return Repair.headers(all);
         }
-        Repair repair = payload.tombstone ? Repair.tombstone() : Repair.payload(read());
+        Repair repair = payload.tombstone ? Repair.tombstone() : Repair.payload(converted(operations));
         repair = contentType == null ? repair : repair.withContentType(contentType);
         return all == null ? repair : repair.withHeaders(all);
     }
 
+    /** For an unknown event the repair itself reports and audits the failure. */
+    private byte[] converted(OutboxOperations operations) {
+        byte[] file = read();
+        return operations
+                .content(id)
+                .map(stored ->
+                        new RepairPayload(stored, contentType, raw, () -> keys.protector(environment())).from(file))
+                .orElse(file);
+    }
+
     private byte[] read() {
-        try {
-            byte[] read =
-                    payload.file.toString().equals("-") ? System.in.readAllBytes() : Files.readAllBytes(payload.file);
+        try (InputStream in = payload.file.toString().equals("-") ? System.in : Files.newInputStream(payload.file)) {
+            byte[] read = in.readNBytes((MAX_MIB << 20) + 1);
+            if (read.length > MAX_MIB << 20) {
+                throw bad("the payload is larger than " + MAX_MIB + " MiB; send a reference to the data");
+            }
             if (read.length == 0) {
                 throw bad(
                         "the new payload is empty, perhaps since what was to write it has failed; for none at all there"

@@ -9,7 +9,9 @@ import java.util.UUID;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.spi.AesGcmProtector;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,8 +31,17 @@ final class ShowCommand extends DatabaseCommand {
     @Option(names = "--payload-file", paramLabel = "FILE", description = "Write the payload into a new file.")
     private Path payloadFile;
 
+    @Option(names = "--decrypt", description = "Write an encrypted payload to --payload-file in clear text.")
+    private boolean decrypt;
+
+    @Mixin
+    private KeyOptions keys;
+
     @Override
     void check() {
+        if (decrypt && payloadFile == null) {
+            throw bad("--decrypt needs --payload-file, so that clear text stays out of terminals and logs");
+        }
         if (payloadFile != null && Files.exists(payloadFile)) {
             throw bad(payloadFile + " exists; name a new file");
         }
@@ -46,6 +57,9 @@ final class ShowCommand extends DatabaseCommand {
             return Outboxctl.NOT_DONE;
         }
         Optional<byte[]> bytes = content.flatMap(EventContent::payload);
+        if (decrypt && content.orElseThrow().contentType().equals(AesGcmProtector.CONTENT_TYPE)) {
+            bytes = bytes.map(keys.protector(environment()).orElseThrow(KeyOptions::missing)::reveal);
+        }
         if (payloadFile != null) {
             bytes.ifPresent(this::write);
         }

@@ -16,10 +16,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,6 +165,49 @@ class OutboxctlIT {
         assertThat(answer.exitCode).isEqualTo(2);
         assertThat(answer.err).contains("--tombstone");
         assertThat(ctl("show", POISON.toString(), "--payload").out).contains("{}");
+    }
+
+    @Test
+    void anEncryptedEventIsRepairedOnlyWithKeys() throws Exception {
+        execute("UPDATE outbox_quarantine SET content_type = '" + AesGcmProtector.CONTENT_TYPE + "'");
+        Path file = Files.writeString(directory.resolve("fixed.json"), "{\"iban\":\"DE02\"}");
+        Answer refused = repair(file);
+        assertThat(refused.exitCode).isEqualTo(2);
+        assertThat(refused.err).contains("--keys-file").doesNotContain("DE02");
+        assertThat(storedPayload()).isEqualTo("{}");
+
+        String keys = Files.writeString(directory.resolve("keys"), "\uFEFFk1:" + "A".repeat(32) + "\r\n")
+                .toString();
+        assertThat(repair(file, "--keys-file", keys).exitCode).isZero();
+        assertThat(storedPayload()).doesNotContain("DE02");
+        Path clear = directory.resolve("clear.json");
+        ctl("show", POISON.toString(), "--payload-file", clear.toString(), "--decrypt", "--keys-file", keys);
+        assertThat(clear).hasSameBinaryContentAs(file);
+    }
+
+    @Test
+    void repairConvertsAndValidatesJsonUnlessRaw() throws Exception {
+        Path file = Files.writeString(directory.resolve("fixed.json"), "\uFEFF[\"é\"]", StandardCharsets.UTF_16LE);
+        assertThat(repair(file).exitCode).isZero();
+        assertThat(storedPayload()).isEqualTo("[\"é\"]");
+        Files.writeString(file, "[1,]");
+        assertThat(repair(file).err).contains("not valid JSON", "line 1", "--raw");
+        assertThat(storedPayload()).isEqualTo("[\"é\"]");
+        assertThat(repair(file, "--raw").exitCode).isZero();
+        assertThat(storedPayload()).isEqualTo("[1,]");
+    }
+
+    private static Answer repair(Path file, String... options) {
+        List<String> all = new ArrayList<>(
+                List.of("repair", POISON.toString(), "--reason", "r", "--yes", "--payload-file", file.toString()));
+        all.addAll(List.of(options));
+        return ctl(all.toArray(String[]::new));
+    }
+
+    private static String storedPayload() throws SQLException {
+        String hex =
+                query("SELECT encode(payload, 'hex') FROM outbox_quarantine").get(0);
+        return new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
     }
 
     @Test
