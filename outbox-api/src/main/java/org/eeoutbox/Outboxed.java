@@ -42,6 +42,12 @@ import java.lang.annotation.Target;
 public @interface Outboxed {
 
     /**
+     * The message header that names an event's class when a superclass or interface carries this annotation. The name is
+     * relative to the package of the marked type, such as {@code Barred} or {@code CardEvent.Barred}.
+     */
+    String SUBTYPE_HEADER = "outbox_subtype";
+
+    /**
      * The kind of thing that the event is about, such as {@code "order"}. Together with the {@link AggregateId} it
      * names one aggregate, whose events keep their order.
      *

@@ -19,9 +19,9 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.MessagingKeys;
@@ -147,12 +147,7 @@ public class Capture implements Outbox {
     }
 
     private UUID add(OutboxMessage message) {
-        if (message.payloadSize() > config.maxPayloadBytes()) {
-            throw new OutboxPayloadException("The payload of an event of type " + message.type() + " has "
-                    + message.payloadSize() + " bytes; the limit is " + config.maxPayloadBytes()
-                    + " (outbox.payload.max-bytes). Send a reference to the data, or raise the limit here and at the"
-                    + " broker.");
-        }
+        SizeLimit.check(message, config.maxPayloadBytes());
         String channel = message.channel().orElse(config.defaultChannel());
         if (!config.channels().contains(channel)) {
             throw new OutboxMessageException("The outbox has no channel '" + channel + "' for an event of type "

@@ -135,7 +135,18 @@ record EventType(
         if (payload != null) {
             message.payload(payload);
         }
+        Class<?> actual = event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
+        if (actual != eventClass && !actual.isAnonymousClass() && !actual.isSynthetic()) {
+            message.header(Outboxed.SUBTYPE_HEADER, subtypeName(actual));
+        }
         return message.build();
+    }
+
+    /** Relative to the marked type's package, so that it is short and yet differs for all subtypes. */
+    private String subtypeName(Class<?> subtype) {
+        String scope = eventClass.getPackageName() + ".";
+        String name = subtype.getName();
+        return (name.startsWith(scope) ? name.substring(scope.length()) : name).replace('$', '.');
     }
 
     private OutboxMessage.Builder about(String id) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
@@ -18,14 +19,21 @@ final class Protection {
     private final PayloadSerializer serializer;
     private final Optional<PayloadSerializer> protecting;
     private final MarkedContent content = new MarkedContent(Sensitive.class);
+    private final PayloadInspector inspector;
 
     Protection(PayloadSerializer serializer, Optional<? extends PayloadProtector> protector) {
+        this(serializer, protector, false);
+    }
+
+    Protection(PayloadSerializer serializer, Optional<? extends PayloadProtector> protector, boolean strict) {
+        this.inspector = new PayloadInspector(serializer instanceof JsonbPayloadSerializer, strict);
         this.serializer = serializer;
         this.protecting = protector.map(found -> new Protecting(serializer, found));
     }
 
     /** Refuses a class of events at the start of the application. */
     void check(Class<?> eventClass) {
+        inspector.check(eventClass);
         content.of(eventClass).filter(found -> protecting.isEmpty()).ifPresent(found -> {
             throw new OutboxConfigurationException(found + CURE);
         });
@@ -33,10 +41,13 @@ final class Protection {
 
     /** What an event is to be serialised by; its class may be one that nobody has seen at the start. */
     PayloadSerializer serializerOf(Object event) {
-        Optional<String> found = content.of(event.getClass());
-        return found.isEmpty()
-                ? serializer
-                : protecting.orElseThrow(() -> new OutboxPayloadException(found.get() + CURE));
+        for (Class<?> part : inspector.classesOf(event)) {
+            Optional<String> found = content.of(part);
+            if (found.isPresent()) {
+                return protecting.orElseThrow(() -> new OutboxPayloadException(found.get() + CURE));
+            }
+        }
+        return serializer;
     }
 
     private record Protecting(PayloadSerializer serializer, PayloadProtector protector) implements PayloadSerializer {

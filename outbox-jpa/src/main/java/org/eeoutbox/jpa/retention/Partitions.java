@@ -262,8 +262,8 @@ final class Partitions {
     }
 
     private String text(OffsetDateTime start) {
-        String day =
-                String.format(Locale.ROOT, "%04d%02d%02d", start.getYear(), start.getMonthValue(), start.getDayOfMonth());
+        String day = String.format(
+                Locale.ROOT, "%04d%02d%02d", start.getYear(), start.getMonthValue(), start.getDayOfMonth());
         return width == ChronoUnit.HOURS ? day + String.format(Locale.ROOT, "%02d", start.getHour()) : day;
     }
 

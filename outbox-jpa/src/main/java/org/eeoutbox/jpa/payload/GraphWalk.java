@@ -1,0 +1,159 @@
+package org.eeoutbox.jpa.payload;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Function;
+import org.eeoutbox.OutboxPayloadException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pass over the objects of one event. Where JSON-B's default mapping applies, it follows exactly what will be
+ * written. Where other code decides, it follows everything that code could write, and tolerates cycles.
+ */
+final class GraphWalk {
+
+    private static final int MAX_DEPTH = 500;
+    private static final int MAX_OBJECTS = 2_000_000;
+
+    final Set<Class<?>> classes = new LinkedHashSet<>();
+    final Set<String> problems = new LinkedHashSet<>();
+
+    private final Object event;
+    private final Function<Class<?>, Shape> shapes;
+    private final Set<Object> ancestors = Collections.newSetFromMap(new IdentityHashMap<>(4));
+    private final Set<Object> queued = Collections.newSetFromMap(new IdentityHashMap<>(0));
+    private final Queue<Step> queue = new ArrayDeque<>(0);
+    private int objects;
+
+    private record Step(
+            Object value,
+            int depth,
+            @Nullable AccessibleObject via,
+            @Nullable Step parent) {
+
+        boolean cameThrough(AccessibleObject member) {
+            return member.equals(via) || (parent != null && parent.cameThrough(member));
+        }
+    }
+
+    GraphWalk(Object event, Function<Class<?>, Shape> shapes) {
+        this.event = event;
+        this.shapes = shapes;
+    }
+
+    void run(boolean jsonb) {
+        if (jsonb) {
+            visitWritten(event);
+        } else {
+            enqueue(event, null, null);
+        }
+        for (Step step = queue.poll(); step != null; step = queue.poll()) {
+            visitReachable(step);
+        }
+    }
+
+    private void visitWritten(@Nullable Object value) {
+        if (value == null || Shape.isScalar(value.getClass())) {
+            return;
+        }
+        Shape shape = enter(value, ancestors.size());
+        if (shape.customised) {
+            enqueue(value, null, null);
+            return;
+        }
+        if (!ancestors.add(value)) {
+            throw refusal("contains a cycle through " + value.getClass().getName()
+                    + ". Refer to the object by its id, or mark the back reference @JsonbTransient.");
+        }
+        problems.addAll(shape.problems);
+        for (Object element : elements(value)) {
+            visitWritten(element);
+        }
+        for (AccessibleObject member : shape.written) {
+            visitWritten(read(member, value));
+        }
+        shape.indirect.forEach(member -> enqueue(read(member, value), null, null));
+        enqueueKeys(value, null);
+        ancestors.remove(value);
+    }
+
+    private void visitReachable(Step step) {
+        Shape shape = enter(step.value(), step.depth());
+        elements(step.value()).forEach(element -> enqueue(element, null, step));
+        enqueueKeys(step.value(), step);
+        for (AccessibleObject member : shape.reachable) {
+            // A getter such as getNegated() creates objects without end.
+            if (!(member instanceof Method getter)
+                    || !step.cameThrough(getter)
+                    || Shape.isLibrary(getter.getDeclaringClass())) {
+                enqueue(read(member, step.value()), member, step);
+            }
+        }
+    }
+
+    /** A key may be written as its {@code toString()}. */
+    private void enqueueKeys(Object value, @Nullable Step parent) {
+        if (value instanceof Map<?, ?> map) {
+            map.keySet().forEach(key -> enqueue(key, null, parent));
+        }
+    }
+
+    private void enqueue(@Nullable Object value, @Nullable AccessibleObject via, @Nullable Step parent) {
+        if (value != null && !Shape.isScalar(value.getClass()) && queued.add(value)) {
+            queue.add(new Step(value, parent == null ? 0 : parent.depth() + 1, via, parent));
+        }
+    }
+
+    private Shape enter(Object value, int depth) {
+        if (depth >= MAX_DEPTH) {
+            throw refusal("is nested more than " + MAX_DEPTH + " levels deep. Use a list instead of a chain.");
+        }
+        if (++objects > MAX_OBJECTS) {
+            throw refusal("consists of more than " + MAX_OBJECTS + " objects. Send a reference to the data.");
+        }
+        Shape shape = shapes.apply(value.getClass());
+        if (classes.add(value.getClass())) {
+            classes.addAll(shape.adapters);
+        }
+        return shape;
+    }
+
+    private static Collection<?> elements(Object value) {
+        if (value instanceof Collection<?> collection) {
+            return collection;
+        } else if (value instanceof Map<?, ?> map) {
+            return map.values();
+        } else if (value instanceof Object[] array) {
+            return Arrays.asList(array);
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(entry.getKey(), entry.getValue());
+        }
+        return value instanceof Optional<?> optional ? optional.stream().toList() : List.of();
+    }
+
+    /** Null if a getter throws: the serializer then either fails too, or does not call it. */
+    private static @Nullable Object read(AccessibleObject member, Object owner) {
+        try {
+            return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
+        } catch (ReflectiveOperationException e) {
+            return null;
+        }
+    }
+
+    private OutboxPayloadException refusal(String reason) {
+        return new OutboxPayloadException(
+                "An event of class " + event.getClass().getName() + " " + reason);
+    }
+}

@@ -1,0 +1,74 @@
+package org.eeoutbox.jpa.payload;
+
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.OutboxPayloadException;
+
+/** Finds the classes that an event consists of, and reports what JSON-B would get wrong about them. Thread-safe. */
+public final class PayloadInspector {
+
+    /** Whether a mapping problem refuses the event rather than logs a warning. */
+    public static final String STRICT_KEY = "outbox.payload.strict";
+
+    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+
+    private final boolean jsonb;
+    private final boolean strict;
+    private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /** For the default serializer if {@code jsonb} is set, otherwise for one whose mapping is unknown. */
+    public PayloadInspector(boolean jsonb, boolean strict) {
+        this.jsonb = jsonb;
+        this.strict = strict;
+    }
+
+    /** Reports an event class's own problems at deployment. Those of its parts show when an event is fired. */
+    public void check(Class<?> eventClass) {
+        if (jsonb && !Modifier.isAbstract(eventClass.getModifiers())) {
+            report(shape(eventClass).problems, OutboxConfigurationException::new);
+        }
+    }
+
+    /**
+     * The run-time classes of all values that may reach the payload.
+     *
+     * @throws OutboxPayloadException for a cycle, a graph beyond the limits, or a mapping problem in strict mode
+     */
+    public Set<Class<?>> classesOf(Object event) {
+        GraphWalk walk = new GraphWalk(event, this::shape);
+        try {
+            walk.run(jsonb);
+        } catch (OutboxException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new OutboxPayloadException(
+                    "A collection in an event of class " + event.getClass().getName()
+                            + " cannot be read: see the cause.",
+                    e);
+        }
+        report(walk.problems, OutboxPayloadException::new);
+        return walk.classes;
+    }
+
+    private Shape shape(Class<?> type) {
+        return shapes.computeIfAbsent(type, Shape::new);
+    }
+
+    private void report(Collection<String> problems, Function<String, OutboxException> refusal) {
+        if (strict && !problems.isEmpty()) {
+            throw refusal.apply(String.join(" ", problems) + " Refused because " + STRICT_KEY + " is true.");
+        }
+        for (String problem : problems) {
+            if (logged.add(problem)) {
+                LOG.log(System.Logger.Level.WARNING, "OUTBOX-108 {0}", problem);
+            }
+        }
+    }
+}

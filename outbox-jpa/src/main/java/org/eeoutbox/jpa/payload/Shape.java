@@ -1,0 +1,124 @@
+package org.eeoutbox.jpa.payload;
+
+import jakarta.json.bind.annotation.JsonbTypeAdapter;
+import jakarta.json.bind.annotation.JsonbTypeSerializer;
+import jakarta.json.bind.annotation.JsonbVisibility;
+import jakarta.persistence.Entity;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.eeoutbox.spi.EventClasses;
+import org.jspecify.annotations.Nullable;
+
+/** The members through which an object of one class leads to other objects. Not changed after its construction. */
+final class Shape {
+
+    /** Their internals hold schemas, sessions and class loaders rather than an event's data. */
+    private static final Pattern LIBRARY = Pattern.compile(
+            "(java|javax|jakarta|jdk|sun|com\\.sun|groovy\\.lang"
+                    + "|com\\.google\\.protobuf|org\\.(apache\\.avro|hibernate|jboss\\.weld|eclipse\\.(persistence|parsson)))\\..*");
+
+    /** What JSON-B writes by its default mapping. */
+    final List<AccessibleObject> written = new ArrayList<>();
+
+    /** What JSON-B does not write as it is, but an adapter or another getter may reveal. */
+    final List<AccessibleObject> indirect = new ArrayList<>();
+
+    /** What an unknown serializer may write. */
+    final List<AccessibleObject> reachable = new ArrayList<>();
+
+    /** Their type arguments name the classes that are written instead. */
+    final List<Class<?>> adapters = new ArrayList<>();
+
+    final List<String> problems = new ArrayList<>();
+
+    /** Whether application code decides what JSON-B writes. */
+    final boolean customised;
+
+    Shape(Class<?> type) {
+        customised = EventClasses.hierarchy(type).stream().anyMatch(Shape::isCustomised);
+        EventClasses.hierarchy(type).forEach(owner -> addAdapters(List.of(owner.getAnnotations())));
+        if (Enum.class.isAssignableFrom(type)
+                || Collection.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type)) {
+            return;
+        }
+        Collection<Property> properties;
+        try {
+            properties = Property.of(type);
+        } catch (LinkageError e) {
+            // A library's class that names an absent optional dependency. No serializer can reflect on it either.
+            return;
+        }
+        properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
+        problems.addAll(MappingProblems.of(type, properties, customised));
+    }
+
+    private void add(Property property, boolean entity) {
+        if (!property.isTransient()) {
+            addAdapters(property.annotations);
+            boolean adapted = property.has(JsonbTypeAdapter.class) || property.has(JsonbTypeSerializer.class);
+            add(
+                    property.isVisible() && !adapted ? written : indirect,
+                    property.getter != null ? property.getter : property.field);
+            if (property.getter != null
+                    && property.field != null
+                    && !property.field.getType().equals(property.getter.getReturnType())) {
+                add(indirect, property.field);
+            }
+        }
+        boolean omitted = property.isTransient() || MappingProblems.isIgnoredByJackson(property);
+        if (!omitted) {
+            add(reachable, property.getter);
+        }
+        // An entity's omitted association may be lazy, and reading it would load it.
+        if (!omitted || !entity) {
+            add(reachable, property.field);
+        }
+    }
+
+    private static void add(List<AccessibleObject> members, @Nullable AccessibleObject member) {
+        if (member != null
+                && !isScalar(member instanceof Field field ? field.getType() : ((Method) member).getReturnType())
+                && member.trySetAccessible()) {
+            members.add(member);
+        }
+    }
+
+    private void addAdapters(List<Annotation> annotations) {
+        for (Annotation annotation : annotations) {
+            if (annotation instanceof JsonbTypeAdapter adapter) {
+                adapters.add(adapter.value());
+            }
+        }
+    }
+
+    private static boolean isCustomised(Class<?> type) {
+        return type.isAnnotationPresent(JsonbTypeAdapter.class)
+                || type.isAnnotationPresent(JsonbTypeSerializer.class)
+                || type.isAnnotationPresent(JsonbVisibility.class)
+                || (type.getPackage() != null && type.getPackage().isAnnotationPresent(JsonbVisibility.class));
+    }
+
+    static boolean isLibrary(Class<?> type) {
+        return LIBRARY.matcher(type.getName()).matches();
+    }
+
+    /** The common types that hold no other object. Only a shortcut: the others turn out to have no members. */
+    static boolean isScalar(Class<?> type) {
+        return type.isPrimitive()
+                || type == String.class
+                || type == Boolean.class
+                || type == UUID.class
+                || (type.getClassLoader() == null
+                        && (type.getSuperclass() == Number.class || TemporalAccessor.class.isAssignableFrom(type)));
+    }
+}

@@ -1,0 +1,39 @@
+package org.eeoutbox.jpa.payload;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxPayloadException;
+
+/** Applies {@code outbox.payload.max-bytes} to a message. */
+public final class SizeLimit {
+
+    /**
+     * Headers count from here on. Kafka's default limit is 48,576 bytes above ours; the rest of that margin is for the
+     * key, the CloudEvents attributes and the trace context.
+     */
+    private static final int HEADER_ALLOWANCE = 40_000;
+
+    /** The two length prefixes of a Kafka header, at most. */
+    private static final int HEADER_FRAMING = 5;
+
+    private SizeLimit() {}
+
+    /** Throws {@link OutboxPayloadException} if the message is too large. */
+    public static void check(OutboxMessage message, int maxBytes) {
+        long headers = 0;
+        for (Map.Entry<String, String> header : message.headers().entrySet()) {
+            headers += HEADER_FRAMING
+                    + header.getKey().length()
+                    + header.getValue().getBytes(StandardCharsets.UTF_8).length;
+        }
+        long excess = Math.max(0, headers - HEADER_ALLOWANCE);
+        if (message.payloadSize() + excess > maxBytes) {
+            throw new OutboxPayloadException("The payload of an event of type " + message.type() + " has "
+                    + message.payloadSize() + " bytes"
+                    + (excess == 0 ? "" : ", and " + excess + " of the " + headers + " bytes of its headers count too")
+                    + "; the limit is " + maxBytes + " (outbox.payload.max-bytes). Send a reference to the data, or"
+                    + " raise the limit here and at the broker.");
+        }
+    }
+}
