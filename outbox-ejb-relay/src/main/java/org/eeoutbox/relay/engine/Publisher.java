@@ -15,4 +15,7 @@ public interface Publisher {
      *     the caller's included
      */
     CompletionStage<Void> publish(OutboxEvent event);
+
+    /** Lets the publisher inspect its clients. Called with each {@link Relay#heartbeat}, by one thread at a time. */
+    default void heartbeat() {}
 }

@@ -51,6 +51,7 @@ public final class Relay {
     }
 
     private final OutboxStore store;
+    private final Publisher publisher;
     private final StoreHealth health;
     private final Listeners listeners;
     private final ThreadFactory threads;
@@ -75,6 +76,7 @@ public final class Relay {
     public Relay(
             OutboxStore store, Publisher publisher, Set<String> channels, RelayConfig config, RelayRuntime runtime) {
         this.store = store;
+        this.publisher = publisher;
         this.threads = runtime.threads();
         this.clock = runtime.nanoClock();
         this.listeners = new Listeners(runtime.listeners());
@@ -149,11 +151,22 @@ public final class Relay {
         }
         try {
             if (!stop.requested()) {
+                checkPublisher();
                 replaceTheDead();
                 look();
             }
         } finally {
             beat.unlock();
+        }
+    }
+
+    private void checkPublisher() {
+        try {
+            publisher.heartbeat();
+        } catch (VirtualMachineError e) {
+            throw e;
+        } catch (Throwable e) {
+            channels.keySet().forEach(channel -> listeners.workerFailed(channel, e));
         }
     }
 
