@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConfigReader;
 
 /** The one rule by which events find their channel. */
 public final class Channels {
@@ -37,7 +38,7 @@ public final class Channels {
      * @return its name
      */
     public static String defaultChannel(Config config) {
-        return config.getOptionalValue(DEFAULT_CHANNEL_KEY, String.class).orElse(DEFAULT_CHANNEL);
+        return new ConfigReader(config).text(DEFAULT_CHANNEL_KEY).orElse(DEFAULT_CHANNEL);
     }
 
     /**

@@ -56,6 +56,7 @@ public final class KnownKeys {
             "outbox.inbox.retention",
             AesGcmProtector.KEYS_KEY,
             "outbox.payload.max-bytes",
+            "outbox.payload.strict",
             RelayMode.KEY,
             "outbox.relay.batch-bytes",
             "outbox.relay.batch-size",

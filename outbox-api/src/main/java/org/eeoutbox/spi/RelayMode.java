@@ -1,8 +1,8 @@
 package org.eeoutbox.spi;
 
-import java.util.Locale;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
 
 /** Who publishes the events that this application stores. */
 public enum RelayMode {
@@ -24,17 +24,6 @@ public enum RelayMode {
      * @throws OutboxConfigurationException for a word that is not known
      */
     public static RelayMode of(Config config) {
-        String word =
-                config.getOptionalValue(KEY, String.class).map(String::strip).orElse("");
-        if (word.isEmpty()) {
-            return POLLING;
-        }
-        for (RelayMode mode : values()) {
-            if (word.equals(mode.name().toLowerCase(Locale.ROOT))) {
-                return mode;
-            }
-        }
-        throw new OutboxConfigurationException(
-                "'" + KEY + "' is '" + word + "'; it must be 'polling', 'off' or 'external'.");
+        return new ConfigReader(config).choice(KEY, POLLING, "'polling', 'off' or 'external'");
     }
 }

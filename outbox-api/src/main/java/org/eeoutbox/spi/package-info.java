@@ -1,6 +1,27 @@
 /**
- * Where the modules of EE Outbox meet, and where a team plugs in its own parts. Few users need these types; those who
- * do provide a CDI bean of the interface.
+ * Extension points for applications, and the types through which the modules of EE Outbox work together.
+ *
+ * <h2>Extension points</h2>
+ *
+ * <p>To use one, provide a CDI bean that implements it.
+ *
+ * <ul>
+ *   <li>{@link org.eeoutbox.spi.PayloadSerializer} turns event objects into bytes.
+ *   <li>{@link org.eeoutbox.spi.PayloadProtector} encrypts sensitive payloads; {@link org.eeoutbox.spi.AesGcmProtector} is
+ *       the built-in implementation.
+ *   <li>{@link org.eeoutbox.spi.FailureClassifier} decides whether the event or the channel caused a failed send.
+ *   <li>{@link org.eeoutbox.spi.PublishedArchive} receives published events before retention deletes them.
+ * </ul>
+ *
+ * <p>To support another broker, implement {@code BrokerBinding} of {@code org.eeoutbox.spi.broker}.
+ *
+ * <p>{@link org.eeoutbox.spi.OutboxStore} is the relay's view of the tables. Another implementation must pass the contract
+ * test in {@code outbox-testing}.
+ *
+ * <h2>Module wiring</h2>
+ *
+ * <p>The other types connect capture, relay and inbox, or are helpers that they share. They stay compatible, but
+ * applications need not call or implement them.
  *
  * <p>The rules of {@link org.eeoutbox} for nullness and thread-safety hold here too.
  */

@@ -23,6 +23,7 @@ class RelayModeTest {
         assertThat(of(" ")).isEqualTo(RelayMode.POLLING);
         assertThat(of("polling")).isEqualTo(RelayMode.POLLING);
         assertThat(of("off")).isEqualTo(RelayMode.OFF);
+        assertThat(of("OFF")).isEqualTo(RelayMode.OFF);
         assertThat(of(" external ")).isEqualTo(RelayMode.EXTERNAL);
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
 
@@ -34,6 +35,16 @@ public record RelaySettings(
     private static final Duration MILLI = Duration.ofMillis(1);
     private static final Duration SEND_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
+    private enum ChannelHealth {
+        REPORT,
+        READINESS
+    }
+
+    private enum OnQuarantine {
+        HOLD,
+        SKIP
+    }
+
     /**
      * Reads all keys.
      *
@@ -44,12 +55,12 @@ public record RelaySettings(
      * @throws OutboxConfigurationException if a value breaks its rule; names key, value and rule
      */
     static RelaySettings read(Config config, Set<String> channels, Duration longestDelivery) {
-        Settings settings = new Settings(config);
+        ConfigReader settings = new ConfigReader(config);
         Duration minDelay = settings.duration(MIN_DELAY_KEY, Duration.ofMillis(100), MILLI, Duration.ofMinutes(1));
         Duration longPreset = minDelay.compareTo(Duration.ofSeconds(5)) > 0 ? minDelay : Duration.ofSeconds(5);
         RelayConfig relay = new RelayConfig(
                 batchSize(settings),
-                settings.number("outbox.relay.batch-bytes", 8L << 20, 1, 1L << 30),
+                settings.bytes("outbox.relay.batch-bytes", 8L << 20, 1, 1L << 30),
                 settings.duration(
                         "outbox.relay.max-hold", Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofMinutes(1)),
                 sendTimeout(settings, longestDelivery),
@@ -68,20 +79,22 @@ public record RelaySettings(
                 health(settings));
     }
 
-    private static HealthSettings health(Settings settings) {
-        String key = "outbox.health.channels";
-        String mode = settings.text(key).orElse("readiness");
-        if (!mode.equals("readiness") && !mode.equals("report")) {
-            throw Settings.wrong(key, mode, "'readiness' (a dead channel is DOWN) or 'report' (it is only told)");
-        }
+    private static HealthSettings health(ConfigReader settings) {
+        ChannelHealth mode = settings.choice(
+                "outbox.health.channels",
+                ChannelHealth.REPORT,
+                "'report' (an unavailable channel is listed in the details) or 'readiness' (it makes the check DOWN)");
         return new HealthSettings(
-                settings.duration("outbox.health.max-age", Duration.ofMinutes(10), Duration.ZERO, Duration.ofDays(365)),
-                settings.duration(
-                        "outbox.health.probe-interval", Duration.ofSeconds(5), Duration.ZERO, Duration.ofHours(1)),
-                mode.equals("report"));
+                zeroIfOff(settings, "outbox.health.max-age", Duration.ofMinutes(10), Duration.ofDays(365)),
+                zeroIfOff(settings, "outbox.health.probe-interval", Duration.ofSeconds(5), Duration.ofHours(1)),
+                mode == ChannelHealth.REPORT);
     }
 
-    private static RelayConfig.Retry retry(Settings settings) {
+    private static Duration zeroIfOff(ConfigReader settings, String key, Duration fallback, Duration max) {
+        return settings.isOff(key) ? Duration.ZERO : settings.duration(key, fallback, Duration.ZERO, max);
+    }
+
+    private static RelayConfig.Retry retry(ConfigReader settings) {
         Duration longest = Duration.ofDays(1);
         Duration minDelay = settings.duration("outbox.attempts.min-delay", Duration.ofSeconds(1), MILLI, longest);
         Duration preset = minDelay.compareTo(Duration.ofMinutes(5)) > 0 ? minDelay : Duration.ofMinutes(5);
@@ -91,13 +104,13 @@ public record RelaySettings(
                 settings.duration("outbox.attempts.max-delay", preset, minDelay, longest));
     }
 
-    private static Map<String, RelayConfig.Policy> policies(Settings settings, Set<String> channels) {
+    private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels) {
         Map<String, RelayConfig.Policy> policies = new TreeMap<>();
         for (String channel : channels) {
             String prefix = "outbox.channel." + channel;
             RelayConfig.Policy policy = new RelayConfig.Policy(
                     skips(settings, prefix + ".on-quarantine"),
-                    settings.number(prefix + ".max-rate", 0, 1, 1_000_000),
+                    settings.isOff(prefix + ".max-rate") ? 0 : settings.number(prefix + ".max-rate", 0, 1, 1_000_000),
                     settings.number(prefix + ".rollout", 100, 0, 100));
             if (!policy.equals(RelayConfig.Policy.DEFAULT)) {
                 policies.put(channel, policy);
@@ -106,34 +119,39 @@ public record RelaySettings(
         return policies;
     }
 
-    private static boolean skips(Settings settings, String key) {
-        String policy = settings.text(key).orElse("hold");
-        if (!policy.equals("skip") && !policy.equals("hold")) {
-            throw Settings.wrong(key, policy, "'hold' (later events of the aggregate wait) or 'skip' (they leave)");
-        }
-        return policy.equals("skip");
+    private static boolean skips(ConfigReader settings, String key) {
+        String rule = "'hold' (later events of the aggregate wait) or 'skip' (they leave)";
+        return settings.choice(key, OnQuarantine.HOLD, rule) == OnQuarantine.SKIP;
     }
 
-    private static Duration sendTimeout(Settings settings, Duration longestDelivery) {
+    private static Duration sendTimeout(ConfigReader settings, Duration longestDelivery) {
         Duration timeout = settings.duration(
                 SEND_TIMEOUT_KEY, longestDelivery.plus(SEND_TIMEOUT_MARGIN), MILLI, Duration.ofDays(1));
         if (timeout.compareTo(longestDelivery) <= 0) {
-            throw Settings.wrong(
+            throw ConfigReader.invalid(
                     SEND_TIMEOUT_KEY,
-                    timeout.toString(),
+                    settings.text(SEND_TIMEOUT_KEY).orElseThrow(),
                     "longer than the client of every channel goes on trying (here " + longestDelivery
                             + "; for Kafka 'delivery.timeout.ms'), or a slow healthy send goes out twice");
         }
         return timeout;
     }
 
-    private static String source(Settings settings) {
+    private static String source(ConfigReader settings) {
         String source = settings.text(SOURCE_KEY).orElse(DEFAULT_SOURCE);
         try {
             return new URI(source).toASCIIString();
         } catch (URISyntaxException e) {
-            throw Settings.wrong(SOURCE_KEY, source, "a URI reference, such as /shop/orders");
+            throw ConfigReader.invalid(SOURCE_KEY, source, "a URI reference, such as /shop/orders");
         }
+    }
+
+    static int workers(ConfigReader settings) {
+        return settings.number(WORKERS_KEY, 2, 1, 16);
+    }
+
+    static int batchSize(ConfigReader settings) {
+        return settings.number(BATCH_SIZE_KEY, 1_000, 1, 10_000);
     }
 
     static int workers(Settings settings) {

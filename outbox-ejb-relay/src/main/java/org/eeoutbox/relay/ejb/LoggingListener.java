@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
@@ -29,12 +30,12 @@ final class LoggingListener implements RelayListener {
     private record Trouble(long since, boolean told) {}
 
     private final LongSupplier clock;
-    private final Limiter limiter;
+    private final LogLimiter limiter;
     private final Map<String, Trouble> troubles = new ConcurrentHashMap<>();
 
     LoggingListener(LongSupplier nanoClock) {
         this.clock = nanoClock;
-        this.limiter = new Limiter(nanoClock);
+        this.limiter = new LogLimiter(nanoClock);
     }
 
     private void limited(RelayLog message, String kind, Object... parts) {

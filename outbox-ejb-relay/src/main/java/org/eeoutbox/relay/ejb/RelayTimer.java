@@ -23,6 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
@@ -83,7 +84,7 @@ public class RelayTimer {
 
     private final ReentrantLock cleaning = new ReentrantLock();
     private final ReentrantLock reading = new ReentrantLock();
-    private final Limiter troubles = new Limiter(System::nanoTime);
+    private final LogLimiter troubles = new LogLimiter(System::nanoTime);
     private Relay relay;
     private Duration stopGrace;
 

@@ -35,7 +35,7 @@ class RelaySettingsTest {
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(10),
                         "/outbox",
-                        new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), false)));
+                        new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), true)));
     }
 
     @Test
@@ -82,12 +82,34 @@ class RelaySettingsTest {
                         new HealthSettings(Duration.ofHours(1), Duration.ZERO, true)));
     }
 
+    @Test
+    void acceptsUnitsAndWordsInAnyCase() {
+        RelaySettings settings = RelaySettings.read(
+                Configured.with(
+                        "outbox.relay.max-hold",
+                        "2s",
+                        "outbox.relay.batch-bytes",
+                        "1MiB",
+                        "outbox.channel.orders.max-rate",
+                        "off",
+                        "outbox.health.channels",
+                        "Readiness ",
+                        "outbox.health.max-age",
+                        "OFF"),
+                CHANNELS,
+                DELIVERY);
+        assertThat(settings.relay().maxHold()).hasSeconds(2);
+        assertThat(settings.relay().batchBytes()).isEqualTo(1_048_576);
+        assertThat(settings.relay().policies()).isEmpty();
+        assertThat(settings.health()).isEqualTo(new HealthSettings(Duration.ZERO, Duration.ofSeconds(5), false));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "outbox.relay.batch-size, 0, from 1 to 10000",
         "outbox.relay.batch-size, many, from 1 to 10000",
         "outbox.relay.batch-bytes, -1, from 1 to",
-        "outbox.relay.max-hold, 5s, such as PT5S",
+        "outbox.relay.max-hold, 5, such as PT5S",
         "outbox.relay.max-hold, PT0.1S, from PT1S to PT1M",
         "outbox.relay.send-timeout, PT2M, longer than the client of every channel",
         "outbox.relay.retry.min-delay, PT0S, from PT0.001S",

@@ -2,10 +2,8 @@ package org.eeoutbox.jpa.inbox;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.LogLimiter;
 
 /**
  * Logs what is wrong with deliveries: of each consumer and kind one message a minute, with the number of those that it
@@ -14,19 +12,11 @@ import java.util.function.LongSupplier;
 final class InboxLog {
 
     private static final Logger LOGGER = System.getLogger("org.eeoutbox.inbox");
-    private static final long QUIET_NANOS = 60_000_000_000L;
 
-    private final LongSupplier nanoClock;
-    private final Map<String, Map<Arrival, Silence>> silences = new ConcurrentHashMap<>();
-
-    private static final class Silence {
-        private boolean begun;
-        private long since;
-        private long heldBack;
-    }
+    private final LogLimiter limiter;
 
     InboxLog(LongSupplier nanoClock) {
-        this.nanoClock = nanoClock;
+        this.limiter = new LogLimiter(nanoClock);
     }
 
     /** A setting that is allowed, but not good. */
@@ -49,34 +39,9 @@ final class InboxLog {
     }
 
     private void log(Level level, int id, Arrival arrival, String consumer, String sentence) {
-        String more = admit(arrival, consumer);
+        String more = limiter.admit(arrival + " " + consumer);
         if (more != null) {
             LOGGER.log(level, "OUTBOX-" + id + " {0}{1}", sentence, more);
         }
-    }
-
-    private String admit(Arrival arrival, String consumer) {
-        Silence silence = silences.computeIfAbsent(consumer, name -> all()).get(arrival);
-        synchronized (silence) {
-            long now = nanoClock.getAsLong();
-            if (silence.begun && now - silence.since < QUIET_NANOS) {
-                silence.heldBack++;
-                return null;
-            }
-            String more =
-                    silence.heldBack == 0 ? "" : " (and " + silence.heldBack + " more since the last such message)";
-            silence.begun = true;
-            silence.since = now;
-            silence.heldBack = 0;
-            return more;
-        }
-    }
-
-    private static Map<Arrival, Silence> all() {
-        Map<Arrival, Silence> all = new EnumMap<>(Arrival.class);
-        for (Arrival arrival : Arrival.values()) {
-            all.put(arrival, new Silence());
-        }
-        return all;
     }
 }

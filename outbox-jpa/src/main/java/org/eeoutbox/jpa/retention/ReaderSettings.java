@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.spi.RelayMode;
 
 /**
@@ -34,18 +35,14 @@ public record ReaderSettings(String slot, String publication) {
         if (RelayMode.of(config) != RelayMode.EXTERNAL) {
             return Optional.empty();
         }
-        String slot = text(config, SLOT_KEY);
+        ConfigReader reader = new ConfigReader(config);
+        String slot = reader.text(SLOT_KEY).orElse("");
         if (!SLOT.matcher(slot).matches()) {
             throw new OutboxConfigurationException(
                     "'" + SLOT_KEY + "' is '" + slot + "'; with 'outbox.relay=external' it"
                             + " must be the name of the replication slot that the reader uses (Debezium's 'slot.name'), or read"
                             + " events would never be removed.");
         }
-        String publication = text(config, PUBLICATION_KEY);
-        return Optional.of(new ReaderSettings(slot, publication.isEmpty() ? PUBLICATION : publication));
-    }
-
-    private static String text(Config config, String key) {
-        return config.getOptionalValue(key, String.class).map(String::strip).orElse("");
+        return Optional.of(new ReaderSettings(slot, reader.text(PUBLICATION_KEY).orElse(PUBLICATION)));
     }
 }

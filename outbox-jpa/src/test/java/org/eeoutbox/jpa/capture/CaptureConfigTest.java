@@ -60,13 +60,19 @@ class CaptureConfigTest {
         assertThat(read(Map.of("outbox.schema", "await")).schema()).isEqualTo(Schema.Mode.AWAIT);
     }
 
+    @Test
+    void acceptsUnits() {
+        assertThat(read(Map.of("outbox.payload.max-bytes", "2 MB", "outbox.retention", "7d")))
+                .isEqualTo(read(Map.of("outbox.payload.max-bytes", "2000000", "outbox.retention", "P7D")));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "outbox.shards,0",
         "outbox.shards,257",
         "outbox.shards,eight",
         "outbox.payload.max-bytes,-1",
-        "outbox.payload.max-bytes,1 MB",
+        "outbox.payload.max-bytes,1 M",
         "outbox.schema,drop",
         "outbox.retention,one day",
         "outbox.retention,-PT1H",

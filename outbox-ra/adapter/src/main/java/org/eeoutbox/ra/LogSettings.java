@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.postgresql.Driver;
@@ -14,7 +15,8 @@ import org.postgresql.PGProperty;
 
 /**
  * Where the log is and how to follow it. Read from the application's MicroProfile Config; where the adapter cannot see
- * that API, from system properties and environment variables of the same names.
+ * that API, from system properties and environment variables of the same names. The adapter is deployed on its own
+ * and cannot share outbox-api's reader: a second copy of that jar would clash with the application's.
  *
  * @param url the JDBC URL of the database
  * @param user the role; empty for the driver's default
@@ -55,7 +57,7 @@ record LogSettings(
     /** Whether the application publishes events itself. */
     static boolean hasRelay(ClassLoader application) {
         Optional<String> mode = source(application).apply("outbox.relay");
-        return mode.isEmpty() || mode.get().strip().equals("polling");
+        return mode.isEmpty() || mode.get().strip().equalsIgnoreCase("polling");
     }
 
     static LogSettings of(ClassLoader application) throws InvalidPropertyException {
@@ -63,7 +65,7 @@ record LogSettings(
     }
 
     static LogSettings read(Function<String, Optional<String>> source) throws InvalidPropertyException {
-        String url = source.apply(URL_KEY).orElse("");
+        String url = source.apply(URL_KEY).orElse("").strip();
         if (!url.startsWith("jdbc:postgresql:")) {
             throw wrong(
                     URL_KEY,
@@ -106,7 +108,7 @@ record LogSettings(
 
     private static String name(Function<String, Optional<String>> source, String key, String preset)
             throws InvalidPropertyException {
-        String name = source.apply(key).orElse(preset);
+        String name = source.apply(key).orElse(preset).strip();
         if (!NAME.matcher(name).matches()) {
             throw wrong(key, name, "up to 63 lower-case letters, digits and underscores");
         }
@@ -116,24 +118,36 @@ record LogSettings(
     private static boolean create(Function<String, Optional<String>> source) throws InvalidPropertyException {
         String key = "outbox.cdc.create";
         String value = source.apply(key).orElse("true");
-        if (!value.equals("true") && !value.equals("false")) {
-            throw wrong(key, value, "'true' or 'false'");
-        }
-        return value.equals("true");
+        return switch (value.strip().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "y", "on", "1" -> true;
+            case "false", "no", "n", "off", "0" -> false;
+            default -> throw wrong(key, value, "'true' or 'false'");
+        };
     }
 
     private static Duration checkInterval(Function<String, Optional<String>> source) throws InvalidPropertyException {
         String key = "outbox.cdc.check-interval";
         String value = source.apply(key).orElse("PT10S");
         try {
-            Duration interval = Duration.parse(value);
+            Duration interval = duration(value.strip());
             if (interval.compareTo(Duration.ofSeconds(1)) >= 0 && interval.compareTo(LONGEST) <= 0) {
                 return interval;
             }
         } catch (DateTimeParseException e) {
             // The same answer as for a duration out of range.
         }
-        throw wrong(key, value, "a duration from PT1S to PT1M");
+        throw wrong(key, value, "a duration from PT1S to PT1M, such as 10s");
+    }
+
+    /** ISO 8601, or one of the units that make sense for at most a minute. */
+    private static Duration duration(String text) {
+        Matcher millis =
+                Pattern.compile("(?i)([0-9]{1,9}) *(ms|millis|milliseconds?)").matcher(text);
+        if (millis.matches()) {
+            return Duration.ofMillis(Long.parseLong(millis.group(1)));
+        }
+        return Duration.parse(text.replaceFirst("(?i)^([0-9.]+) *(s|secs?|seconds?)$", "PT$1S")
+                .replaceFirst("(?i)^([0-9]+) *(m|mins?|minutes?)$", "PT$1M"));
     }
 
     private static InvalidPropertyException wrong(String key, String value, String rule) {

@@ -43,6 +43,16 @@ class LogSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"PT5S, 5000", "' 5s ', 5000", "1500ms, 1500", "1.5 seconds, 1500", "1min, 60000"})
+    void acceptsTheSpellingsOfTheOtherModules(String interval, long millis) throws Exception {
+        LogSettings settings = settings(Map.of(
+                "outbox.cdc.url", URL + " ", "outbox.cdc.create", "OFF ", "outbox.cdc.check-interval", interval));
+        assertThat(settings.url()).isEqualTo(URL);
+        assertThat(settings.create()).isFalse();
+        assertThat(settings.checkInterval()).hasMillis(millis);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "outbox.cdc.slot, outbox-b",
         "outbox.cdc.slot, debezium",

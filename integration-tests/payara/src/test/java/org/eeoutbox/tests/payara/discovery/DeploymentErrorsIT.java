@@ -122,7 +122,7 @@ class DeploymentErrorsIT {
             consumers  | FaultyConsumers.hidden is private, so the inbox would never be asked
             consumers  | are both @Idempotent("one"): of each event one of them would see nothing
             sensitive  | Secret.iban is marked @Sensitive, and nothing protects it. Set 'outbox.payload.keys'
-            value      | outbox.shards is 'many'; it must be a whole number from 1 to 256
+            value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
             tables     | The database lacks outbox_schema, outbox_event,
             index      | The database lacks outbox_event_claim. Make them as they stand in META-INF/outbox/ddl
             source     | outbox.relay.datasource leads to another outbox than the persistence unit's data source, or to none
