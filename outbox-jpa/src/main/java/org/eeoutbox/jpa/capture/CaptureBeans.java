@@ -5,36 +5,20 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
-import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.persistence.Entity;
 import java.util.Optional;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
-import javax.sql.DataSource;
-import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.jpa.retention.ReadEvents;
-import org.eeoutbox.jpa.retention.Retention;
-import org.eeoutbox.jpa.store.JdbcBacklog;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.Backlog;
-import org.eeoutbox.spi.ExternalReader;
-import org.eeoutbox.spi.Housekeeping;
-import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
-import org.eeoutbox.spi.PublishedArchive;
 
-/** Makes the parts that are plain Java into beans, and checks the tables when the application starts. */
+/** Makes capture's own parts into beans, and checks the event classes when the application starts. */
 @ApplicationScoped
 public class CaptureBeans {
 
@@ -64,74 +48,15 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static Schema schema(OutboxExtension extension, CaptureConfig config) {
-        return new Schema(
-                dataSource("jta-data-source", extension.persistenceUnit().dataSource()),
-                config.schema(),
-                config.tables());
-    }
-
-    @Produces
-    @Singleton
-    static OutboxStore store(OutboxExtension extension, CaptureConfig config, Schema schema) {
-        return new JdbcOutboxStore(
-                relaySource(extension),
-                schema,
+    static StoreSettings storeSettings(OutboxExtension extension, CaptureConfig config) {
+        return new StoreSettings(
+                extension.persistenceUnit().dataSource(),
+                config.channels(),
                 config.shards(),
-                !config.retention().published().isZero());
-    }
-
-    @Produces
-    @Singleton
-    static Backlog backlog(OutboxExtension extension, CaptureConfig config, Schema schema) {
-        return new JdbcBacklog(relaySource(extension), schema, config.shards());
-    }
-
-    @Produces
-    @Singleton
-    static OperationsDatabase operations(OutboxExtension extension, Schema schema) {
-        return new OperationsDatabase(relaySource(extension), schema);
-    }
-
-    @Produces
-    @Singleton
-    static Housekeeping retention(
-            OutboxExtension extension, CaptureConfig config, Schema schema, @Any Instance<PublishedArchive> archives) {
-        return new Retention(relaySource(extension), schema, config.retention(), archives, System::nanoTime);
-    }
-
-    /** Asked for only where an external reader publishes. */
-    @Produces
-    @Singleton
-    static ExternalReader externalReader(OutboxExtension extension, CaptureConfig config, Schema schema) {
-        return new ReadEvents(
-                relaySource(extension),
-                schema,
-                new ReadEvents.Tables(
-                        config.channels(), config.shards(), config.retention().published()),
-                extension.reader().orElseThrow(),
-                System::nanoTime);
-    }
-
-    private static DataSource relaySource(OutboxExtension extension) {
-        return ownRelaySource()
-                .orElseGet(() -> dataSource(
-                        "jta-data-source", extension.persistenceUnit().dataSource()));
-    }
-
-    private static Optional<DataSource> ownRelaySource() {
-        Config config = ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class));
-        String key = "outbox.relay.datasource";
-        return config.getOptionalValue(key, String.class).map(name -> dataSource(key, name));
-    }
-
-    private static DataSource dataSource(String origin, String name) {
-        try {
-            return InitialContext.doLookup(name);
-        } catch (NamingException | ClassCastException e) {
-            throw new OutboxConfigurationException(
-                    "There is no data source '" + name + "', which " + origin + " names. Create it in the server.", e);
-        }
+                config.schema(),
+                config.retention(),
+                config.tables(),
+                extension.reader());
     }
 
     /**
@@ -153,38 +78,13 @@ public class CaptureBeans {
         }
     }
 
-    /**
-     * Tables that do not fit, and sensitive content that nothing protects, fail the start; a database that does not
-     * answer yet is looked at again at the first event.
-     */
-    void start(
-            @Observes Startup startup,
-            OutboxExtension extension,
-            Protection protection,
-            CaptureConfig config,
-            Schema schema,
-            Instance<ExternalReader> reader,
-            @Any Instance<PublishedArchive> archives) {
+    /** Sensitive content that nothing protects fails the start. */
+    void start(@Observes Startup startup, OutboxExtension extension, Protection protection) {
         MarkedContent entities = new MarkedContent(Entity.class);
         extension.types().forEach(type -> {
             protection.check(type.eventClass());
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));
         });
-        if (config.retention().published().isZero() && !archives.isUnsatisfied()) {
-            throw new OutboxConfigurationException("There is a bean of type " + PublishedArchive.class.getName()
-                    + ", and 'outbox.retention' is PT0S, so that it would never get an event. Give events some time in the"
-                    + " history, such as PT1H, or remove the bean.");
-        }
-        try {
-            schema.requireShards(config.channels(), config.shards(), relaySource(extension));
-            if (extension.reader().isPresent()) {
-                reader.get().open();
-            }
-            ownRelaySource().ifPresent(schema::requireSame);
-            schema.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
-        } catch (OutboxStoreException e) {
-            LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will look again.", e.getMessage());
-        }
     }
 
     private static void warnOfEntity(Class<?> eventClass, String entity) {

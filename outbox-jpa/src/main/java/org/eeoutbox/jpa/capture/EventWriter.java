@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
-import org.eeoutbox.jpa.store.Dialect;
+import org.eeoutbox.jpa.dialect.CaptureDialect;
+import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
+import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;
@@ -30,13 +32,11 @@ final class EventWriter {
     private static final String INSERT = "INSERT INTO outbox_event (" + COLUMNS + ")";
     private static final String INSERT_DELAYED = "INSERT INTO outbox_waiting (" + COLUMNS + ", available_at, reason)";
 
-    private final TransactionSql sql;
-    private final Schema schema;
-    private final Dialect dialect;
+    private final CallerSql sql;
+    private final CaptureDialect dialect;
 
     EventWriter(TransactionSql sql, Schema schema) {
-        this.sql = sql;
-        this.schema = schema;
+        this.sql = schema.context().through(sql);
         this.dialect = schema.dialect();
     }
 
@@ -45,7 +45,7 @@ final class EventWriter {
      * any order (EclipseLink), and a second flush repeats them (EclipseLink) or does not come (all).
      */
     void write(List<PendingEvent> events) {
-        if (events.size() == 1 && events.get(0).message().ordered() && dialect.insertsFromCounters()) {
+        if (events.size() == 1 && events.get(0).message().ordered()) {
             insertCounted(events.get(0));
         } else {
             insert(events, drawSequences(events));
@@ -72,25 +72,12 @@ final class EventWriter {
     /** The first of the drawn sequences of each aggregate. */
     private Map<Aggregate, Long> advanceCounters(SortedMap<Aggregate, Integer> counts) {
         Map<Aggregate, Long> first = new HashMap<>();
-        if (dialect.guardCounters() != null) {
-            counts.keySet().stream()
-                    .map(Aggregate::channel)
-                    .distinct()
-                    .forEach(channel -> sql.query(schema.text(dialect.guardCounters()), channel));
-        }
-        for (List<Map.Entry<Aggregate, Integer>> some : chunks(new ArrayList<>(counts.entrySet()), count -> 0)) {
-            List<Object> parameters = new ArrayList<>();
-            for (Map.Entry<Aggregate, Integer> count : some) {
-                Aggregate aggregate = count.getKey();
-                parameters.addAll(List.of(
-                        aggregate.channel(),
-                        aggregate.type(),
-                        aggregate.id(),
-                        count.getValue().longValue()));
-            }
-            for (Object[] column : sql.query(schema.text(dialect.advanceCounters(some.size())), parameters.toArray())) {
-                Aggregate aggregate = new Aggregate((String) column[0], (String) column[1], (String) column[2]);
-                first.put(aggregate, ((Number) column[3]).longValue() - counts.get(aggregate) + 1);
+        List<Counter> increments = new ArrayList<>();
+        counts.forEach((aggregate, count) -> increments.add(increment(aggregate, count)));
+        for (List<Counter> some : chunks(increments, increment -> 0)) {
+            for (Counter counter : dialect.advanceCounters(sql, some)) {
+                Aggregate aggregate = new Aggregate(counter.channel(), counter.type(), counter.id());
+                first.put(aggregate, counter.value() - counts.get(aggregate) + 1);
             }
         }
         return first;
@@ -112,7 +99,7 @@ final class EventWriter {
         String separator = "(";
         for (PendingEvent event : events) {
             Long sequence = sequences.get(event);
-            text.append(separator).append(row(event, sequence == null ? "NULL" : "?", parameters));
+            text.append(separator).append(row(event, parameters)).append(sequence == null ? ", NULL" : ", ?");
             if (sequence != null) {
                 parameters.add(sequence);
             }
@@ -122,21 +109,20 @@ final class EventWriter {
             });
             separator = "), (";
         }
-        sql.update(schema.text(text.append(')').toString()), parameters.toArray());
+        sql.update(text.append(')').toString(), parameters.toArray());
     }
 
-    /** The most frequent case in one round trip instead of two. */
     private void insertCounted(PendingEvent event) {
-        Aggregate aggregate = event.aggregate();
-        List<Object> parameters = new ArrayList<>(List.of(aggregate.channel(), aggregate.type(), aggregate.id(), 1L));
-        String row = row(event, "counter.last_sequence", parameters);
-        String text =
-                "WITH counter AS (" + dialect.advanceCounters(1) + ") " + INSERT + " SELECT " + row + " FROM counter";
-        sql.update(schema.text(text), parameters.toArray());
+        List<Object> parameters = new ArrayList<>();
+        dialect.insertCounted(sql, increment(event.aggregate(), 1), INSERT, row(event, parameters), parameters);
+    }
+
+    private static Counter increment(Aggregate aggregate, int count) {
+        return new Counter(aggregate.channel(), aggregate.type(), aggregate.id(), count);
     }
 
     /** A null is written into the text: providers do not know the type of a null parameter and guess wrong. */
-    private String row(PendingEvent event, String sequence, List<Object> parameters) {
+    private String row(PendingEvent event, List<Object> parameters) {
         StringBuilder text = new StringBuilder();
         Instant occurredAt = event.occurredAt();
         Object[] values = {
@@ -159,14 +145,14 @@ final class EventWriter {
             } else {
                 text.append(
                         switch (i) {
-                            case 2 -> "CAST(? AS uuid)";
+                            case 2 -> dialect.uuidParameter();
                             case 8 -> dialect.instantParameter();
                             default -> "?";
                         });
                 parameters.add(values[i]);
             }
         }
-        return text.append(", ").append(sequence).toString();
+        return text.toString();
     }
 
     private static <T> List<List<T>> chunks(List<T> all, ToIntFunction<T> bytes) {

@@ -5,33 +5,15 @@ import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceException;
 import jakarta.persistence.Query;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Sql;
 
 /** SQL on the connection on which an EntityManager takes part in the transaction. Nothing here flushes. */
-public interface TransactionSql {
-
-    /**
-     * Runs a statement that returns rows.
-     *
-     * @param sql the text
-     * @param parameters its parameters, none of them null
-     * @return all rows, by their columns
-     * @throws PersistenceException if the database fails
-     */
-    List<Object[]> query(String sql, Object... parameters);
-
-    /**
-     * Runs a statement that returns none.
-     *
-     * @param sql the text
-     * @param parameters its parameters, none of them null
-     * @throws PersistenceException if the database fails
-     */
-    void update(String sql, Object... parameters);
+public interface TransactionSql extends CallerSql {
 
     /**
      * The fastest way before the provider's own flush. A native query costs EclipseLink as much again as the statement
@@ -65,43 +47,28 @@ public interface TransactionSql {
 
         @Override
         public List<Object[]> query(String sql, Object... parameters) {
-            try (PreparedStatement statement = prepare(sql, parameters);
-                    ResultSet row = statement.executeQuery()) {
-                int columns = row.getMetaData().getColumnCount();
-                List<Object[]> rows = new ArrayList<>();
-                while (row.next()) {
-                    Object[] values = new Object[columns];
-                    for (int i = 0; i < columns; i++) {
-                        values[i] = row.getObject(i + 1);
-                    }
-                    rows.add(values);
-                }
-                return rows;
+            try {
+                return Sql.verbatim(connection).list(ByConnection::columns, sql, parameters);
             } catch (SQLException e) {
                 throw new PersistenceException(e);
             }
         }
 
         @Override
-        public void update(String sql, Object... parameters) {
-            try (PreparedStatement statement = prepare(sql, parameters)) {
-                statement.executeUpdate();
+        public int update(String sql, Object... parameters) {
+            try {
+                return Sql.verbatim(connection).update(sql, parameters);
             } catch (SQLException e) {
                 throw new PersistenceException(e);
             }
         }
 
-        private PreparedStatement prepare(String sql, Object... parameters) throws SQLException {
-            PreparedStatement statement = connection.prepareStatement(sql);
-            try {
-                for (int i = 0; i < parameters.length; i++) {
-                    statement.setObject(i + 1, parameters[i]);
-                }
-                return statement;
-            } catch (SQLException | RuntimeException e) {
-                statement.close();
-                throw e;
+        private static Object[] columns(ResultSet row) throws SQLException {
+            Object[] values = new Object[row.getMetaData().getColumnCount()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = row.getObject(i + 1);
             }
+            return values;
         }
     }
 
@@ -123,8 +90,8 @@ public interface TransactionSql {
         }
 
         @Override
-        public void update(String sql, Object... parameters) {
-            prepare(sql, parameters).executeUpdate();
+        public int update(String sql, Object... parameters) {
+            return prepare(sql, parameters).executeUpdate();
         }
 
         private Query prepare(String sql, Object... parameters) {

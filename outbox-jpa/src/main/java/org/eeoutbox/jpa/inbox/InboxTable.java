@@ -1,11 +1,12 @@
 package org.eeoutbox.jpa.inbox;
 
-import java.util.List;
 import java.util.OptionalLong;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
-import org.eeoutbox.jpa.store.Dialect;
+import org.eeoutbox.jpa.dialect.InboxDialect;
+import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
+import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.store.Schema;
 
 /**
@@ -14,45 +15,27 @@ import org.eeoutbox.jpa.store.Schema;
  */
 final class InboxTable {
 
-    private static final String LAST = "SELECT last_sequence FROM outbox_inbox_sequence"
-            + " WHERE consumer = ? AND source = ? AND aggregatetype = ? AND aggregateid = ?";
+    private static final String LAST = "SELECT last_sequence FROM outbox_inbox_sequence" + SequenceKey.WHERE;
 
-    private final TransactionSql sql;
-    private final Schema schema;
-    private final Dialect dialect;
+    private final CallerSql sql;
+    private final InboxDialect dialect;
     private final String consumer;
 
     InboxTable(TransactionSql sql, Schema schema, String consumer) {
-        this.sql = sql;
-        this.schema = schema;
+        this.sql = schema.context().through(sql);
         this.dialect = schema.dialect();
         this.consumer = consumer;
     }
 
     /** Takes note of a delivery without a look at its order. */
     Arrival receive(ReceivedEvent event) {
-        return isNew(event) ? Arrival.IN_ORDER : Arrival.UNORDERED_DUPLICATE;
+        return dialect.receive(sql, consumer, event.id()) ? Arrival.IN_ORDER : Arrival.UNORDERED_DUPLICATE;
     }
 
     /** Takes note of a delivery and of its number; the aggregate's row stays locked until the transaction ends. */
     Arrival receive(ReceivedEvent event, Position position) {
-        if (dialect.receivesInOneStatement()) {
-            List<Object[]> before = query(
-                    dialect.receiveAndAdvance(),
-                    consumer,
-                    event.id(),
-                    consumer,
-                    position.source(),
-                    position.aggregateType(),
-                    position.aggregateId(),
-                    position.sequence());
-            return before.isEmpty() ? known(position) : Arrival.ofNew(position, number(before));
-        }
-        return isNew(event) ? Arrival.ofNew(position, advance(position, position.sequence())) : known(position);
-    }
-
-    private boolean isNew(ReceivedEvent event) {
-        return !query(dialect.receive(), consumer, event.id()).isEmpty();
+        InboxDialect.Receipt receipt = dialect.receiveAndAdvance(sql, event.id(), key(position), position.sequence());
+        return receipt.isNew() ? Arrival.ofNew(position, receipt.before()) : known(position);
     }
 
     /** Lets those behind an event that has failed wait for it, also if it is the first of its aggregate that has come. */
@@ -67,22 +50,9 @@ final class InboxTable {
         advance(position, 0);
     }
 
-    private OptionalLong advance(Position position, long sequence) {
-        if (dialect.prepareAdvance() != null) {
-            sql.update(
-                    schema.text(dialect.prepareAdvance()),
-                    consumer,
-                    position.source(),
-                    position.aggregateType(),
-                    position.aggregateId());
-        }
-        return number(query(
-                dialect.advance(),
-                consumer,
-                position.source(),
-                position.aggregateType(),
-                position.aggregateId(),
-                sequence));
+    /** Raises the aggregate's sequence to at least this one, and returns the latest committed value before. */
+    OptionalLong advance(Position position, long sequence) {
+        return dialect.advance(sql, key(position), sequence);
     }
 
     private Arrival known(Position position) {
@@ -90,16 +60,10 @@ final class InboxTable {
     }
 
     private OptionalLong last(Position position) {
-        return number(query(LAST, consumer, position.source(), position.aggregateType(), position.aggregateId()));
+        return sql.number(LAST, key(position).parameters());
     }
 
-    private List<Object[]> query(String text, Object... parameters) {
-        return sql.query(schema.text(text), parameters);
-    }
-
-    private static OptionalLong number(List<Object[]> rows) {
-        return rows.isEmpty() || rows.get(0)[0] == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(((Number) rows.get(0)[0]).longValue());
+    private SequenceKey key(Position position) {
+        return new SequenceKey(consumer, position.source(), position.aggregateType(), position.aggregateId());
     }
 }

@@ -4,6 +4,7 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 
@@ -14,7 +15,7 @@ final class Audit {
 
     private static final String INSERT = "INSERT INTO outbox_audit"
             + " (id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail)"
-            + " VALUES (?, " + Sql.NOW + ", ?, ?, ?, ?, ?, ?, ?, ?)";
+            + " VALUES (?, CURRENT_TIMESTAMP, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     private final String actor;
 

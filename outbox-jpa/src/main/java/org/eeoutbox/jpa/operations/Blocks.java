@@ -4,10 +4,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.jpa.store.BlockedChange;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventDetails.Block;
+import org.eeoutbox.spi.ShardId;
 
 /** What stands in the way of aggregates. Whoever changes it holds the lock on the shard. */
 final class Blocks {
@@ -29,7 +30,7 @@ final class Blocks {
     private static Block block(Sql sql, ResultSet row) throws SQLException {
         return new Block(
                 row.getBoolean(1),
-                row.getObject(2, UUID.class),
+                sql.syntax().uuid(row, 2),
                 row.getLong(3),
                 row.getLong(4),
                 sql.instant(row, 5),
@@ -43,36 +44,21 @@ final class Blocks {
     }
 
     /** Locks the shard of an aggregate that has a row here, and reads that row again. */
-    static Optional<Block> lock(Sql sql, AggregateKey aggregate) throws SQLException {
-        Optional<Integer> shard = shard(sql, aggregate);
+    static Optional<Block> lock(Session session, AggregateKey aggregate) throws SQLException {
+        Optional<ShardId> shard = shard(session.sql(), aggregate);
         if (shard.isEmpty()) {
             return Optional.empty();
         }
-        sql.lock(aggregate.channel(), shard.get());
-        return of(sql, aggregate);
+        session.lock(shard.get());
+        return of(session.sql(), aggregate);
     }
 
-    private static Optional<Integer> shard(Sql sql, AggregateKey aggregate) throws SQLException {
+    static Optional<ShardId> shard(Sql sql, AggregateKey aggregate) throws SQLException {
         return sql.first(
-                row -> row.getInt(1),
+                row -> new ShardId(aggregate.channel(), row.getInt(1)),
                 "SELECT shard FROM outbox_blocked" + AGGREGATE,
                 aggregate.channel(),
                 aggregate.type(),
                 aggregate.id());
-    }
-
-    /**
-     * Lets a held aggregate go on without the event that it stands at. The row stays until the next event has told its
-     * consumers which sequence came before. Relays are told that it has changed. Returns how many events leave.
-     */
-    static int leaveOut(Sql sql, AggregateKey aggregate) throws SQLException {
-        int shard = shard(sql, aggregate).orElseThrow();
-        sql.update(BlockedChange.UPDATE, BlockedChange.number(), aggregate.channel(), shard);
-        sql.update(
-                "UPDATE outbox_blocked SET held = FALSE, since = " + Sql.NOW + AGGREGATE,
-                aggregate.channel(),
-                aggregate.type(),
-                aggregate.id());
-        return sql.parked(aggregate).free();
     }
 }

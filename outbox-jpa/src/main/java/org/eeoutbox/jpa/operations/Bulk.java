@@ -42,12 +42,14 @@ final class Bulk {
                             + " ones.");
         }
         // Not what is given up while this runs: nobody has looked at it.
-        Instant start = transactions.run("tell the time", Sql::now);
+        Instant start =
+                transactions.run("tell the time", session -> session.sql().now());
         String position = null;
         while (true) {
             List<Row> page = page(criteria, start, position);
             for (List<Row> rows : batches(page)) {
-                tally.add(transactions.run(name + " events", intent.dryRun(), sql -> batch(sql, name, action, rows)));
+                tally.add(transactions.run(
+                        name + " events", intent.dryRun(), session -> batch(session, name, action, rows)));
                 progress.accept(tally.outcome());
             }
             if (page.size() < PAGE) {
@@ -62,7 +64,7 @@ final class Bulk {
         if (position != null) {
             Position.apply(conditions, Place.QUARANTINED, position);
         }
-        return transactions.run("find events", sql -> Finder.page(sql, criteria, conditions, PAGE));
+        return transactions.run("find events", session -> Finder.page(session.sql(), criteria, conditions, PAGE));
     }
 
     /** In order of position, so that the events of an aggregate keep theirs. */
@@ -71,8 +73,7 @@ final class Bulk {
                 new TreeMap<>(comparing(ShardId::channel).thenComparing(ShardId::shard));
         page.stream()
                 .sorted(comparing(Row::position))
-                .forEach(row -> shards.computeIfAbsent(
-                                new ShardId(row.aggregate().channel(), row.shard()), shard -> new ArrayList<>())
+                .forEach(row -> shards.computeIfAbsent(row.shardId(), shard -> new ArrayList<>())
                         .add(row));
         List<List<Row>> batches = new ArrayList<>();
         for (List<Row> rows : shards.values()) {
@@ -83,23 +84,23 @@ final class Bulk {
         return batches;
     }
 
-    private BulkOutcome batch(Sql sql, String name, Action action, List<Row> rows) throws SQLException {
+    private BulkOutcome batch(Session session, String name, Action action, List<Row> rows) throws SQLException {
         Tally counted = new Tally();
         for (Row row : rows) {
-            Optional<Row> unchanged = EventActions.stillGivenUp(sql, row);
+            Optional<Row> unchanged = EventActions.stillGivenUp(session, row);
             if (unchanged.isEmpty()) {
                 counted.passedOver(CHANGED, 1);
                 continue;
             }
-            Decision decision = action.decide(sql, unchanged.get());
+            Decision decision = action.decide(session, unchanged.get());
             counted.done(1);
-            audit.about(sql, name, intent, decision.aggregate(), decision.eventId(), decision.detail());
+            audit.about(session.sql(), name, intent, decision.aggregate(), decision.eventId(), decision.detail());
         }
         return counted.outcome();
     }
 
     /** What is done with each event, under its shard's lock. */
     interface Action {
-        Decision decide(Sql sql, Row row) throws SQLException;
+        Decision decide(Session session, Row row) throws SQLException;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
@@ -18,49 +19,44 @@ final class EventActions {
 
     private EventActions() {}
 
-    static Decision republish(Sql sql, UUID id) throws SQLException {
-        Optional<Row> row = locked(sql, id);
+    static Decision republish(Session session, UUID id) throws SQLException {
+        Optional<Row> row = locked(session, id);
         if (row.isEmpty() || !isGivenUp(row.get())) {
-            return notQuarantined(sql, id, row);
+            return notQuarantined(session, id, row);
         }
-        return republish(sql, row.get());
+        return republish(session, row.get());
     }
 
     /** The lock is held. An aggregate that has gone on must not be held up by what it left behind. */
-    static Decision republish(Sql sql, Row row) throws SQLException {
+    static Decision republish(Session session, Row row) throws SQLException {
         UUID id = row.info().id();
         boolean ordered = row.info().sequence().isPresent();
-        boolean heldAt = ordered && Blocks.isHeldAt(sql, row.aggregate(), id);
+        boolean heldAt = ordered && Blocks.isHeldAt(session.sql(), row.aggregate(), id);
         String reason = ordered && !heldAt ? Waiting.REPLAY : Waiting.RETRY;
-        sql.update(
-                "INSERT INTO outbox_waiting (" + Place.COLUMNS + ", reason, available_at, attempts, error_kind, error)"
-                        + " SELECT " + Place.COLUMNS + ", '" + reason + "', " + Sql.NOW + ", 0, error_kind, error"
-                        + " FROM outbox_quarantine WHERE id = ?",
-                id);
-        sql.update("DELETE FROM outbox_quarantine WHERE id = ?", id);
+        session.transitions(row.shardId()).requeue(id, reason);
         return done(
                 row,
-                "Event " + id + " is sent again " + sql.soon(row.aggregate().channel())
+                "Event " + id + " is sent again " + session.soon(row.aggregate().channel())
                         + (heldAt
                                 ? ", and the events behind it follow."
                                 : ordered ? ", late: its aggregate has gone on without it." : "."));
     }
 
     /** Also what the relay may try for ever. An event that its aggregate stands at is to be skipped first. */
-    static Decision discard(Sql sql, UUID id) throws SQLException {
-        Optional<Row> row = withdrawn(sql, id, Optional.empty());
+    static Decision discard(Session session, UUID id) throws SQLException {
+        Optional<Row> row = withdrawn(session, id, Optional.empty());
         if (row.isEmpty() || !isGivenUp(row.get()) && !waitsAlone(row.get().info())) {
-            return notQuarantined(sql, id, row);
+            return notQuarantined(session, id, row);
         }
-        return discard(sql, row.get());
+        return discard(session, row.get());
     }
 
     /**
      * The event, locked, if it is in quarantine as it was seen there. What somebody has repaired since then is not, nor what
      * was sent again, also if it has been given up anew: that may have another cause.
      */
-    static Optional<Row> stillGivenUp(Sql sql, Row seen) throws SQLException {
-        return locked(sql, seen.info().id())
+    static Optional<Row> stillGivenUp(Session session, Row seen) throws SQLException {
+        return locked(session, seen.info().id())
                 .filter(EventActions::isGivenUp)
                 .filter(row -> row.info().since().equals(seen.info().since()));
     }
@@ -70,12 +66,13 @@ final class EventActions {
     }
 
     /** The lock is held. */
-    static Decision discard(Sql sql, Row row) throws SQLException {
+    static Decision discard(Session session, Row row) throws SQLException {
         EventInfo event = row.info();
         UUID id = event.id();
-        boolean heldAt = event.sequence().isPresent() && Blocks.isHeldAt(sql, event.aggregate(), id);
-        sql.update("DELETE FROM " + Place.of(event.state()).table() + " WHERE id = ?", id);
-        int freed = heldAt ? Blocks.leaveOut(sql, event.aggregate()) : 0;
+        boolean heldAt = event.sequence().isPresent() && Blocks.isHeldAt(session.sql(), event.aggregate(), id);
+        Transitions transitions = session.transitions(row.shardId());
+        transitions.discard(id, event.state());
+        int freed = heldAt ? transitions.skip(event.aggregate(), id) : 0;
         return done(
                 row,
                 "Event " + id + " of type " + event.type()
@@ -86,10 +83,10 @@ final class EventActions {
                         + (freed > 0 ? "; " + freed + " events behind it leave." : "."));
     }
 
-    static Decision repair(Sql sql, UUID id, Repair repair) throws SQLException {
-        Optional<Row> row = withdrawn(sql, id, Optional.of(Duration.ZERO));
+    static Decision repair(Session session, UUID id, Repair repair) throws SQLException {
+        Optional<Row> row = withdrawn(session, id, Optional.of(Duration.ZERO));
         if (row.isEmpty() || !isRepairable(row.get().info())) {
-            return notQuarantined(sql, id, row);
+            return notQuarantined(session, id, row);
         }
         List<String> assignments = new ArrayList<>();
         List<Object> values = new ArrayList<>();
@@ -111,11 +108,14 @@ final class EventActions {
             changes.add("headers " + headers.keySet());
         });
         if (isGivenUp(row.get())) {
-            assignments.add("quarantined_at = " + Sql.NOW);
+            assignments.add("quarantined_at = CURRENT_TIMESTAMP");
         }
         values.add(id);
         String table = Place.of(row.get().info().state()).table();
-        sql.update("UPDATE " + table + " SET " + String.join(", ", assignments) + " WHERE id = ?", values.toArray());
+        session.sql()
+                .update(
+                        "UPDATE " + table + " SET " + String.join(", ", assignments) + " WHERE id = ?",
+                        values.toArray());
         return done(row.get(), "Event " + id + " has another " + String.join(", ", changes) + ".");
     }
 
@@ -136,38 +136,39 @@ final class EventActions {
         return event.payloadBytes().isPresent() ? event.payloadBytes().getAsInt() + " bytes" : "none";
     }
 
-    private static Optional<Row> locked(Sql sql, UUID id) throws SQLException {
-        Optional<Row> row = Finder.live(sql, id);
+    private static Optional<Row> locked(Session session, UUID id) throws SQLException {
+        Optional<Row> row = Finder.live(session.sql(), id);
         if (row.isEmpty()) {
             return row;
         }
-        row.get().lock(sql);
-        return Finder.live(sql, id);
+        session.lock(row.get().shardId());
+        return Finder.live(session.sql(), id);
     }
 
     /** Locked; a pending one that the relay may be trying in vain is now where failed ones are. */
-    private static Optional<Row> withdrawn(Sql sql, UUID id, Optional<Duration> retryAfter) throws SQLException {
-        Optional<Row> row = locked(sql, id);
+    private static Optional<Row> withdrawn(Session session, UUID id, Optional<Duration> retryAfter)
+            throws SQLException {
+        Optional<Row> row = locked(session, id);
         if (row.isEmpty() || row.get().info().state() != EventState.PENDING) {
             return row;
         }
-        sql.withdrawal(row.get().aggregate().channel(), row.get().shard()).of(id, retryAfter);
-        return Finder.live(sql, id);
+        session.transitions(row.get().shardId()).withdraw(id, retryAfter);
+        return Finder.live(session.sql(), id);
     }
 
-    private static Decision notQuarantined(Sql sql, UUID id, Optional<Row> row) throws SQLException {
-        return notDone(id, row, "Event " + id + " " + whereIs(sql, id, row) + ".");
+    private static Decision notQuarantined(Session session, UUID id, Optional<Row> row) throws SQLException {
+        return notDone(id, row, "Event " + id + " " + whereIs(session, id, row) + ".");
     }
 
-    private static String whereIs(Sql sql, UUID id, Optional<Row> live) throws SQLException {
-        Optional<Row> row = live.isPresent() ? live : Finder.anywhere(sql, id);
+    private static String whereIs(Session session, UUID id, Optional<Row> live) throws SQLException {
+        Optional<Row> row = live.isPresent() ? live : Finder.anywhere(session.sql(), id);
         if (row.isEmpty()) {
-            return "is not in the outbox" + Audit.discarded(sql, id).orElse("");
+            return "is not in the outbox" + Audit.discarded(session.sql(), id).orElse("");
         }
         EventInfo event = row.get().info();
         return switch (event.state()) {
             case PENDING ->
-                "is pending: it is sent " + sql.soon(event.aggregate().channel())
+                "is pending: it is sent " + session.soon(event.aggregate().channel())
                         + ", after those of its aggregate that come before it. If the first of them never leaves, repair or"
                         + " discard that one";
             case WAITING -> "is not in quarantine, it waits to be sent (" + waiting(event) + ")";

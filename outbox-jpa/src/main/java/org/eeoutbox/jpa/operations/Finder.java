@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
@@ -24,7 +25,10 @@ final class Finder {
         Place place = Place.of(criteria.state());
         return sql.list(
                 found -> place.row(sql, found),
-                place.selectList() + conditions.where() + Position.order(place) + " LIMIT " + limit,
+                place.selectList()
+                        + conditions.where()
+                        + Position.order(place)
+                        + sql.syntax().limit(limit),
                 conditions.parameters());
     }
 
@@ -54,8 +58,8 @@ final class Finder {
     private static Optional<Row> published(Sql sql, UUID id) throws SQLException {
         return sql.first(
                 found -> Place.PUBLISHED.row(sql, found),
-                Place.PUBLISHED.select() + " WHERE e.id = ? AND e.published_at >= ?"
-                        + " ORDER BY e.published_at DESC LIMIT 1",
+                Place.PUBLISHED.select() + " WHERE e.id = ? AND e.published_at >= ?" + " ORDER BY e.published_at DESC"
+                        + sql.syntax().limit(1),
                 id,
                 earliest(id));
     }

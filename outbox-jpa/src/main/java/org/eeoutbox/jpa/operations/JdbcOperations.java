@@ -38,7 +38,8 @@ final class JdbcOperations implements OutboxOperations {
         }
         Conditions conditions = Conditions.of(criteria);
         from.ifPresent(position -> Position.apply(conditions, Place.of(criteria.state()), position));
-        List<Row> rows = transactions.run("find events", sql -> Finder.page(sql, criteria, conditions, limit + 1));
+        List<Row> rows =
+                transactions.run("find events", session -> Finder.page(session.sql(), criteria, conditions, limit + 1));
         boolean more = rows.size() > limit;
         List<Row> page = more ? rows.subList(0, limit) : rows;
         return new EventPage(
@@ -48,45 +49,51 @@ final class JdbcOperations implements OutboxOperations {
 
     @Override
     public Optional<EventDetails> show(UUID id) {
-        return transactions.run("show event " + id, sql -> {
-            Optional<Row> row = Finder.anywhere(sql, id);
+        return transactions.run("show event " + id, session -> {
+            Optional<Row> row = Finder.anywhere(session.sql(), id);
             return row.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new EventDetails(
-                            row.get().info(), Blocks.of(sql, row.get().aggregate())));
+                            row.get().info(), Blocks.of(session.sql(), row.get().aggregate())));
         });
     }
 
     @Override
     public Optional<EventContent> content(UUID id) {
-        return transactions.run("read event " + id, sql -> Finder.content(sql, id));
+        return transactions.run("read event " + id, session -> Finder.content(session.sql(), id));
     }
 
     @Override
     public Outcome repair(UUID id, Repair repair, Intent intent) {
-        return decide("repair", "event " + id, intent, sql -> EventActions.repair(sql, id, repair));
+        return decide("repair", "event " + id, intent, session -> EventActions.repair(session, id, repair));
     }
 
     @Override
     public Outcome republish(UUID id, Intent intent) {
-        return decide("republish", "event " + id, intent, sql -> EventActions.republish(sql, id));
+        return decide("republish", "event " + id, intent, session -> EventActions.republish(session, id));
     }
 
     @Override
     public Outcome discard(UUID id, Intent intent) {
-        return decide("discard", "event " + id, intent, sql -> EventActions.discard(sql, id));
+        return decide("discard", "event " + id, intent, session -> EventActions.discard(session, id));
     }
 
     @Override
     public Outcome release(AggregateKey aggregate, Intent intent) {
         return decide(
-                "release", storable(aggregate).toString(), intent, sql -> AggregateActions.release(sql, aggregate));
+                "release",
+                storable(aggregate).toString(),
+                intent,
+                session -> AggregateActions.release(session, aggregate));
     }
 
     @Override
     public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
         return decide(
-                "skip", storable(aggregate).toString(), intent, sql -> AggregateActions.skip(sql, aggregate, event));
+                "skip",
+                storable(aggregate).toString(),
+                intent,
+                session -> AggregateActions.skip(session, aggregate, event));
     }
 
     private static AggregateKey storable(AggregateKey aggregate) {
@@ -98,9 +105,9 @@ final class JdbcOperations implements OutboxOperations {
     }
 
     private Outcome decide(String action, String subject, Intent intent, Transactions.Work<Decision> work) {
-        return transactions.run(action + " " + subject, intent.dryRun(), sql -> {
-            Decision decision = work.in(sql);
-            audit.about(sql, action, intent, decision.aggregate(), decision.eventId(), decision.detail());
+        return transactions.run(action + " " + subject, intent.dryRun(), session -> {
+            Decision decision = work.in(session);
+            audit.about(session.sql(), action, intent, decision.aggregate(), decision.eventId(), decision.detail());
             return decision.outcome();
         });
     }
@@ -122,7 +129,7 @@ final class JdbcOperations implements OutboxOperations {
 
     @Override
     public Outcome pause(String channel, Intent intent) {
-        return switchTo("pause", channel, intent, "paused_since = " + Sql.NOW, "paused_since IS NULL", "paused");
+        return switchTo("pause", channel, intent, "paused_since = CURRENT_TIMESTAMP", "paused_since IS NULL", "paused");
     }
 
     @Override
@@ -133,14 +140,14 @@ final class JdbcOperations implements OutboxOperations {
     private Outcome switchTo(
             String action, String channel, Intent intent, String assignment, String condition, String state) {
         EventCriteria.in(EventState.PENDING).channel(channel);
-        return transactions.run(action + " the channel " + channel, intent.dryRun(), sql -> {
-            int changed = sql.update(
-                    "UPDATE outbox_channel SET " + assignment + " WHERE channel = ? AND " + condition, channel);
+        return transactions.run(action + " the channel " + channel, intent.dryRun(), session -> {
+            int changed = session.sql()
+                    .update("UPDATE outbox_channel SET " + assignment + " WHERE channel = ? AND " + condition, channel);
             Outcome outcome = changed > 0
                     ? new Outcome(true, "The channel '" + channel + "' is " + state + " now.")
-                    : new Outcome(false, whyNot(sql, channel, state));
+                    : new Outcome(false, whyNot(session, channel, state));
             audit.aboutChannel(
-                    sql,
+                    session.sql(),
                     action,
                     intent,
                     channel,
@@ -149,9 +156,8 @@ final class JdbcOperations implements OutboxOperations {
         });
     }
 
-    private static String whyNot(Sql sql, String channel, String state) throws SQLException {
-        List<String> channels =
-                sql.list(row -> row.getString(1), "SELECT channel FROM outbox_channel ORDER BY channel");
+    private static String whyNot(Session session, String channel, String state) throws SQLException {
+        List<String> channels = session.sql().strings("SELECT channel FROM outbox_channel ORDER BY channel");
         return channels.contains(channel)
                 ? "The channel '" + channel + "' is " + state + ", as it was before."
                 : "There is no channel '" + channel + "'; known are " + channels + ".";

@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.UUID;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.ShardId;
 
 /** The table of a state, and how its rows are read. All tables are called {@code e} in a statement. */
 enum Place {
@@ -21,8 +21,6 @@ enum Place {
             ", e.attempts, e.error_kind, %s, e.reason, e.available_at"),
     QUARANTINED(EventState.QUARANTINED, "outbox_quarantine", "quarantined_at", ", e.attempts, e.error_kind, %s"),
     PUBLISHED(EventState.PUBLISHED, "outbox_published", "published_at", "");
-
-    static final String COLUMNS = Schema.EVENT_COLUMNS;
 
     private static final String INFO = "SELECT e.id, e.channel, e.aggregatetype, e.aggregateid, e.type,"
             + " e.schema_version, e.sequence, OCTET_LENGTH(e.payload), e.occurred_at, e.shard, e.position, e.";
@@ -70,7 +68,7 @@ enum Place {
 
     Row row(Sql sql, ResultSet row) throws SQLException {
         EventInfo info = new EventInfo(
-                row.getObject(1, UUID.class),
+                sql.syntax().uuid(row, 1),
                 state,
                 new AggregateKey(row.getString(2), row.getString(3), row.getString(4)),
                 row.getString(5),
@@ -111,8 +109,8 @@ enum Place {
             return info.aggregate();
         }
 
-        void lock(Sql sql) throws SQLException {
-            sql.lock(info.aggregate().channel(), shard);
+        ShardId shardId() {
+            return new ShardId(info.aggregate().channel(), shard);
         }
     }
 }

@@ -3,14 +3,13 @@ package org.eeoutbox.jpa.operations;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.jpa.operations.Place.Row;
-import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -26,19 +25,6 @@ final class Replay {
     private static final int PAGE = 500;
     private static final Duration PACE = Duration.ofMillis(100);
     private static final String THERE = "pending, waiting or quarantined already, or found twice";
-
-    private static final String PREFIXED = "e." + Place.COLUMNS.replace(", ", ", e.");
-
-    /** The type of a bare parameter would not be known. */
-    private static final String INSERT = "INSERT INTO outbox_waiting (" + Place.COLUMNS
-            + ", reason, available_at, attempts) SELECT " + PREFIXED + ", '" + Waiting.REPLAY
-            + "', COALESCE(?, e.published_at), 0"
-            + " FROM outbox_published e WHERE e.published_at >= ? AND e.published_at <= ?"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_event p WHERE p.id = e.id)"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.id = e.id)"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_quarantine q WHERE q.id = e.id)"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_published d WHERE d.id = e.id AND d.published_at >= ?"
-            + " AND d.published_at < e.published_at) AND e.id IN (";
 
     private final Transactions transactions;
     private final Audit audit;
@@ -59,7 +45,8 @@ final class Replay {
             throw new OutboxOperationException("A replay needs the time in which its events were published.");
         }
         // What is replayed is published again: without an end this would never come to one.
-        Instant start = transactions.run("tell the time", Sql::now);
+        Instant start =
+                transactions.run("tell the time", session -> session.sql().now());
         Tally tally = new Tally();
         String position = null;
         List<Row> page;
@@ -69,7 +56,7 @@ final class Replay {
             if (!page.isEmpty()) {
                 List<Row> rows = page;
                 Instant due = next;
-                int copied = transactions.run("replay events", intent.dryRun(), sql -> copy(sql, rows, due));
+                int copied = transactions.run("replay events", intent.dryRun(), session -> copy(session, rows, due));
                 tally.done(copied);
                 tally.passedOver(THERE, rows.size() - copied);
                 progress.accept(tally.outcome());
@@ -85,25 +72,23 @@ final class Replay {
         if (position != null) {
             Position.apply(conditions, Place.PUBLISHED, position);
         }
-        return transactions.run("find events", sql -> Finder.page(sql, criteria, conditions, PAGE));
+        return transactions.run("find events", session -> Finder.page(session.sql(), criteria, conditions, PAGE));
     }
 
     /** The locks keep two replays of the same events apart. Relays go on, since much history can take a while to read. */
-    private int copy(Sql sql, List<Row> rows, Instant due) throws SQLException {
+    private int copy(Session session, List<Row> rows, Instant due) throws SQLException {
         TreeSet<String> channels = new TreeSet<>();
         rows.forEach(row -> channels.add(row.aggregate().channel()));
         for (String channel : channels) {
-            sql.lockAgainstOperators(channel);
+            session.lockAgainstOperators(channel);
         }
         Instant first = rows.get(0).info().since();
         Instant last = rows.get(rows.size() - 1).info().since();
-        List<Object> parameters = new ArrayList<>(List.of(due, first, last, first));
-        rows.forEach(row -> parameters.add(row.info().id()));
-        String places = String.join(",", Collections.nCopies(rows.size(), "?"));
-        int copied = sql.update(INSERT + places + ")", parameters.toArray());
+        List<UUID> ids = rows.stream().map(row -> row.info().id()).toList();
+        int copied = Transitions.replay(session.sql(), ids, first, last, due);
         if (copied > 0) {
             audit.about(
-                    sql,
+                    session.sql(),
                     "replay",
                     intent,
                     null,

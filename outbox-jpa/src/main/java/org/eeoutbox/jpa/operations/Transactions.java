@@ -3,21 +3,19 @@ package org.eeoutbox.jpa.operations;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientException;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.jpa.store.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.Transitions;
 
 /** Local transactions that are tried again if the database asks for it. */
 final class Transactions {
 
     /** Drivers call it transient when a lock was not free in time (H2) or a deadlock was broken. */
     private static final int ATTEMPTS = 10;
-
-    /** Relays wait for an operator's locks; on PostgreSQL the lock itself sees to that. */
-    static final Duration LONGEST_STANDSTILL = Duration.ofSeconds(5);
 
     private final DataSource dataSource;
     private final Schema schema;
@@ -54,10 +52,10 @@ final class Transactions {
     }
 
     private <T> T once(boolean dryRun, Work<T> work, AtomicBoolean committing) throws SQLException {
-        return LocalTransaction.run(dataSource, schema.dialect(dataSource), LONGEST_STANDSTILL, connection -> {
-            T result = work.in(new Sql(connection, schema));
+        return LocalTransaction.run(dataSource, schema.context(dataSource), Transitions.IDLE_TIMEOUT, sql -> {
+            T result = work.in(new Session(sql, schema.dialect()));
             if (dryRun) {
-                connection.rollback();
+                sql.connection().rollback();
             }
             committing.set(!dryRun);
             return result;
@@ -65,11 +63,12 @@ final class Transactions {
     }
 
     private static OutboxStoreException failed(String what, SQLException e, String consequence) {
-        return new OutboxStoreException("The database could not " + what + Schema.said(e) + " " + consequence, e);
+        return new OutboxStoreException(
+                "The database could not " + what + SqlErrors.describe(e) + " " + consequence, e);
     }
 
     /** What is done in one transaction; may be done again after a failure. */
     interface Work<T> {
-        T in(Sql sql) throws SQLException;
+        T in(Session session) throws SQLException;
     }
 }

@@ -1,19 +1,21 @@
 package org.eeoutbox.jpa.retention;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.dialect.RetentionDialect;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.store.History;
-import org.eeoutbox.jpa.store.LocalTransaction;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.PublishedArchive;
@@ -36,9 +38,7 @@ public final class Retention implements Housekeeping {
     /** For one table. */
     private static final long LONGEST_RUN_NANOS = 30_000_000_000L;
 
-    /** Rows with payloads that the driver may hold at a time, and bytes that an archive is given at once. */
-    private static final int FETCH = 100;
-
+    /** Bytes that an archive is given at once. */
     private static final long LARGEST_ARCHIVED = 8L << 20;
 
     private static final String PUBLISHED_AT = "published_at";
@@ -48,7 +48,7 @@ public final class Retention implements Housekeeping {
     private final RetentionPeriods periods;
     private final Iterable<PublishedArchive> archives;
     private final LongSupplier nanoClock;
-    private final Partitions partitions;
+    private RetentionDialect.HistoryTables history;
 
     /**
      * A retention that has not touched the database yet.
@@ -65,12 +65,11 @@ public final class Retention implements Housekeeping {
             RetentionPeriods periods,
             Iterable<PublishedArchive> archives,
             LongSupplier nanoClock) {
-        this.transactions = new Transactions(dataSource, schema, 1);
+        this.transactions = new Transactions(dataSource, schema, Mutex.RETENTION);
         this.schema = schema;
         this.periods = periods;
         this.archives = archives;
         this.nanoClock = nanoClock;
-        this.partitions = new Partitions(transactions, periods.published(), this::archive);
     }
 
     @Override
@@ -83,7 +82,7 @@ public final class Retention implements Housekeeping {
         if (!failures.isEmpty()) {
             SQLException first = failures.get(0);
             throw new OutboxStoreException(
-                    "The outbox could not remove old rows" + Schema.said(first) + " It tries again in a minute.",
+                    "The outbox could not remove old rows" + SqlErrors.describe(first) + " It tries again in a minute.",
                     first);
         }
     }
@@ -102,25 +101,25 @@ public final class Retention implements Housekeeping {
     }
 
     private void cleanHistory() throws SQLException {
-        List<String> history = schema.dialect().hasPartitions() ? partitions.turn() : List.of("outbox_published");
-        for (String table : history) {
+        for (String table : history().rotate()) {
             clean(table, PUBLISHED_AT, periods.published());
         }
     }
 
+    private synchronized RetentionDialect.HistoryTables history() {
+        if (history == null) {
+            history = schema.dialect().history(transactions, schema.names(), periods.published(), this::archiveRows);
+        }
+        return history;
+    }
+
     private void clean(String table, String column, Duration period) throws SQLException {
-        inBatches(connection -> cleanBatch(connection, table, column, period));
+        inBatches(sql -> cleanBatch(sql, table, column, period));
     }
 
     /** Later than the keys of the same day, without which a late duplicate could not be told from an inversion. */
     private void forgetSequences() throws SQLException {
-        inBatches(connection -> {
-            try (PreparedStatement statement =
-                    transactions.prepare(connection, schema.dialect().forgetSequences(BATCH))) {
-                statement.setLong(1, periods.inbox().toDays() + 1);
-                return statement.executeUpdate() == BATCH;
-            }
-        });
+        inBatches(sql -> schema.dialect().forgetSequences(sql, periods.inbox().toDays() + 1, BATCH) == BATCH);
     }
 
     /**
@@ -140,63 +139,43 @@ public final class Retention implements Housekeeping {
     }
 
     /** Removes the oldest rows, all up to one point in time; {@code true} if more are left. */
-    private boolean cleanBatch(Connection connection, String table, String column, Duration period)
-            throws SQLException {
-        Instant last = null;
-        int found = 0;
+    private boolean cleanBatch(Sql sql, String table, String column, Duration period) throws SQLException {
         String oldest = "SELECT " + column + " FROM " + table + " WHERE " + column + " < "
-                + schema.dialect().later() + " ORDER BY " + column + " LIMIT " + BATCH;
-        try (PreparedStatement query = transactions.prepare(connection, oldest)) {
-            query.setLong(1, -period.toMillis());
-            try (ResultSet row = query.executeQuery()) {
-                for (; row.next(); found++) {
-                    last = schema.dialect().instant(row, 1);
-                }
-            }
-        }
-        if (found == 0) {
+                + sql.syntax().later() + " ORDER BY " + column + sql.syntax().limit(BATCH);
+        List<Instant> times = sql.list(row -> sql.instant(row, 1), oldest, -period.toMillis());
+        if (times.isEmpty()) {
             return false;
         }
+        Instant last = times.get(times.size() - 1);
+        String expired = table + " WHERE " + column + " <= ?";
         if (column.equals(PUBLISHED_AT)) {
-            archiveUpTo(connection, table, last);
+            archiveRows(sql, expired, last);
         }
-        String delete = "DELETE FROM " + table + " WHERE " + column + " <= ?";
-        try (PreparedStatement statement = transactions.prepare(connection, delete)) {
-            statement.setObject(1, schema.dialect().parameter(last));
-            statement.executeUpdate();
-        }
-        return found == BATCH;
+        sql.update("DELETE FROM " + expired, last);
+        return times.size() == BATCH;
     }
 
-    private void archiveUpTo(Connection connection, String table, Instant last) throws SQLException {
-        String select = "SELECT " + History.COLUMNS + " FROM " + table + " WHERE published_at <= ?"
-                + " ORDER BY published_at, position";
-        try (PreparedStatement query = transactions.prepare(connection, select)) {
-            query.setObject(1, schema.dialect().parameter(last));
-            archive(query);
-        }
-    }
-
-    /** Hands a result to the archives, some rows at a time, of which there may be more than fit into the memory. */
-    private void archive(PreparedStatement query) throws SQLException {
+    /** Hands rows to the archives, some at a time, since there may be more than fit into the memory. */
+    private void archiveRows(Sql sql, String from, Object... parameters) throws SQLException {
         if (!archives.iterator().hasNext()) {
             return;
         }
-        query.setFetchSize(FETCH);
         List<Published> some = new ArrayList<>();
-        long bytes = 0;
-        try (ResultSet row = query.executeQuery()) {
-            while (row.next()) {
-                Published published = History.read(schema.dialect(), row);
-                some.add(published);
-                bytes += published.event().message().payloadSize();
-                if (some.size() == BATCH || bytes >= LARGEST_ARCHIVED) {
-                    archive(some);
-                    some.clear();
-                    bytes = 0;
-                }
+        AtomicLong bytes = new AtomicLong();
+        Sql.RowHandler collect = row -> {
+            Published published = History.read(sql.syntax(), row);
+            some.add(published);
+            if (bytes.addAndGet(published.event().message().payloadSize()) >= LARGEST_ARCHIVED
+                    || some.size() == BATCH) {
+                archive(some);
+                some.clear();
+                bytes.set(0);
             }
-        }
+        };
+        sql.stream(
+                collect,
+                "SELECT " + History.COLUMNS + " FROM " + from + " ORDER BY published_at, position",
+                parameters);
         archive(some);
     }
 

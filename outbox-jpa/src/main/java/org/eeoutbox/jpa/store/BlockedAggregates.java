@@ -1,12 +1,11 @@
 package org.eeoutbox.jpa.store;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.spi.ShardId;
 
 /**
@@ -46,23 +45,18 @@ final class BlockedAggregates {
     }
 
     /** These rows, or those of the shard as it is now if it has changed since; its lock must be held. */
-    BlockedAggregates at(long numberNow, Connection connection, Statements statements, ShardId shard)
-            throws SQLException {
+    BlockedAggregates at(long numberNow, Sql sql, ShardId shard) throws SQLException {
         if (numberNow == number) {
             return this;
         }
+        return read(numberNow, sql, shard);
+    }
+
+    static BlockedAggregates read(long numberNow, Sql sql, ShardId shard) throws SQLException {
         Map<Key, Block> found = new HashMap<>();
-        try (PreparedStatement query = statements.prepare(connection, READ)) {
-            query.setString(1, shard.channel());
-            query.setInt(2, shard.shard());
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    found.put(
-                            new Key(row.getString(1), row.getString(2)),
-                            new Block(row.getBoolean(3), row.getLong(4), row.getLong(5)));
-                }
-            }
-        }
+        Sql.RowHandler collect =
+                row -> found.put(Key.of(row), new Block(row.getBoolean(3), row.getLong(4), row.getLong(5)));
+        sql.forEach(collect, READ, shard.channel(), shard.shard());
         return new BlockedAggregates(numberNow, found);
     }
 

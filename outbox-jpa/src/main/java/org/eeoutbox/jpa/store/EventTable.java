@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -19,73 +19,10 @@ import org.eeoutbox.spi.ShardId;
 /** The rows of the event tables, which all have the same columns in common: how they are read. */
 final class EventTable {
 
-    static final String COLUMNS = Schema.EVENT_COLUMNS;
-
     /** The newest format of rows that this release understands. */
     static final int FORMAT = 1;
 
-    /** What only rows of outbox_waiting have. */
-    static final String OF_WAITING = "attempts, reason, available_at";
-
     private static final String UNREADABLE = "unreadable";
-
-    /** Where a claim's events come from, in which order, and how. */
-    enum Source {
-
-        /** What may leave, from a position on, which is a parameter. */
-        EVENTS("outbox_event", "position >= ?", "position", "0 AS attempts, NULL AS reason"),
-
-        /** What waits and whose time has come. */
-        DUE("outbox_waiting", "available_at <= CURRENT_TIMESTAMP", "available_at, position", OF_WAITING);
-
-        final String table;
-        final String order;
-        final String own;
-        final String where;
-
-        Source(String table, String condition, String order, String own) {
-            this.table = table;
-            this.order = order;
-            this.own = own;
-            this.where = " WHERE channel = ? AND shard = ? AND " + condition + " ORDER BY " + order + " LIMIT ?";
-        }
-
-        /**
-         * The first rows of a shard, up to a number and, after the first row, up to a sum of payload bytes; parameters:
-         * channel, shard, the source's own, rows, bytes. The length of a payload is known without reading it.
-         */
-        String read() {
-            return "SELECT " + COLUMNS + ", " + own + " FROM (SELECT f.*, " + bytesBefore("OCTET_LENGTH(payload)")
-                    + " FROM (SELECT * FROM " + table + where + ") f) b WHERE bytes_before IS NULL OR bytes_before < ?"
-                    + " ORDER BY " + order;
-        }
-
-        /** The sum of the rows before this one. */
-        String bytesBefore(String bytes) {
-            return "SUM(COALESCE(" + bytes + ", 0)) OVER (ORDER BY " + order
-                    + " ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before";
-        }
-    }
-
-    private static final String OF_SHARD =
-            "EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = s.channel AND e.shard = s.shard";
-
-    /** The shards with work, and whether some of it is below a bound. Parameters: any of some channels. */
-    static final String PENDING = pending("FALSE", "", "");
-
-    /** The same with another table beside each shard and a condition for its events. */
-    static String pending(String below, String join, String condition) {
-        return "SELECT s.channel, s.shard, " + below + " FROM outbox_shard s JOIN outbox_channel c"
-                + " ON c.channel = s.channel" + join
-                + " WHERE s.channel = ANY(?) AND c.paused_since IS NULL AND c.shards > 0"
-                + " AND (" + OF_SHARD + condition + ") OR " + below + " OR EXISTS (SELECT 1 FROM outbox_waiting w"
-                + " WHERE w.channel = s.channel AND w.shard = s.shard AND w.available_at <= CURRENT_TIMESTAMP))";
-    }
-
-    /** Whether a shard has events that a condition lets through. */
-    static String inShard(String condition) {
-        return OF_SHARD + condition + ")";
-    }
 
     /**
      * A row as it was read.
@@ -136,7 +73,7 @@ final class EventTable {
 
     private EventTable() {}
 
-    static Row read(Dialect dialect, ResultSet row, ShardId shard, BlockedAggregates blocked) throws SQLException {
+    static Row read(Syntax dialect, ResultSet row, ShardId shard, BlockedAggregates blocked) throws SQLException {
         OptionalLong sequence = optionalLong(row, "sequence");
         Key aggregate = Key.of(row);
         Block block = sequence.isEmpty() ? null : blocked.of(aggregate);
@@ -162,7 +99,7 @@ final class EventTable {
         }
         Instant occurredAt = dialect.instant(row, row.findColumn("occurred_at"));
         OutboxEvent event = new OutboxEvent(
-                id(row.getObject("id")),
+                dialect.uuid(row, row.findColumn("id")),
                 message,
                 sequence,
                 previous,
@@ -172,11 +109,6 @@ final class EventTable {
         String reason = row.getString("reason");
         Instant availableAt = reason == null ? null : dialect.instant(row, row.findColumn("available_at"));
         return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block);
-    }
-
-    /** Not by {@code getObject(column, UUID.class)}: Payara's pool looks that method up anew at every call. */
-    private static UUID id(Object value) {
-        return value instanceof UUID id ? id : UUID.fromString(value.toString());
     }
 
     private static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {

@@ -3,6 +3,8 @@ package org.eeoutbox.jpa.store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.PublishedArchive.Published;
 import org.eeoutbox.spi.ShardId;
@@ -11,7 +13,7 @@ import org.eeoutbox.spi.ShardId;
 public final class History {
 
     /** The columns to select for {@link #read}. */
-    public static final String COLUMNS = EventTable.COLUMNS + ", published_at, 0 AS attempts, NULL AS reason";
+    public static final String COLUMNS = EventColumns.ALL + ", published_at, 0 AS attempts, NULL AS reason";
 
     private History() {}
 
@@ -24,7 +26,7 @@ public final class History {
      * @throws SQLException if the database fails
      * @throws OutboxStoreException if only a newer release understands the row
      */
-    public static Published read(Dialect dialect, ResultSet row) throws SQLException {
+    public static Published read(Syntax dialect, ResultSet row) throws SQLException {
         ShardId shard = new ShardId(row.getString("channel"), row.getInt("shard"));
         EventTable.Row read = EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
         if (read.fault().filter(RowFault::newer).isPresent()) {

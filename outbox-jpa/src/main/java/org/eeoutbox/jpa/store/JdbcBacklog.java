@@ -1,12 +1,12 @@
 package org.eeoutbox.jpa.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.SqlContext;
+import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.spi.Backlog;
 
 /**
@@ -55,17 +57,16 @@ public final class JdbcBacklog implements Backlog {
             return standings;
         }
         List<String> names = new ArrayList<>(new TreeSet<>(channels));
-        Dialect dialect = schema.dialect(dataSource);
-        try (Connection connection = dataSource.getConnection();
-                PreparedStatement query = connection.prepareStatement(schema.text(sql(dialect, names.size())))) {
-            setParameters(query, names);
-            List<Count> counts = new ArrayList<>();
-            names.forEach(name -> counts.add(new Count()));
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    counts.get(row.getInt(1)).add(dialect, row);
-                }
-            }
+        SqlContext context = schema.context(dataSource);
+        Syntax dialect = context.syntax();
+        Object[] parameters = names.stream()
+                .flatMap(name -> Collections.nCopies(4 + 3 * shards, name).stream())
+                .toArray();
+        List<Count> counts = names.stream().map(name -> new Count()).toList();
+        try (Connection connection = dataSource.getConnection()) {
+            context.on(connection)
+                    .forEach(
+                            row -> counts.get(row.getInt(1)).add(dialect, row), sql(dialect, names.size()), parameters);
             for (int i = 0; i < names.size(); i++) {
                 standings.put(names.get(i), counts.get(i).standing());
             }
@@ -81,13 +82,9 @@ public final class JdbcBacklog implements Backlog {
      */
     Set<String> deserted(Set<String> served) {
         Set<String> others = new TreeSet<>();
-        try (Connection connection = dataSource.getConnection();
-                PreparedStatement query =
-                        connection.prepareStatement(schema.text("SELECT channel FROM outbox_channel"));
-                ResultSet row = query.executeQuery()) {
-            while (row.next()) {
-                others.add(row.getString(1));
-            }
+        SqlContext context = schema.context();
+        try (Connection connection = dataSource.getConnection()) {
+            others.addAll(context.on(connection).strings("SELECT channel FROM outbox_channel"));
         } catch (SQLException e) {
             throw failed(e);
         }
@@ -107,38 +104,30 @@ public final class JdbcBacklog implements Backlog {
      * Rows of two kinds: what is known of a channel, and what is known of one of its shards. The order is that of an
      * index, so that a database which knows its tables need not collect all rows of a channel before it counts.
      */
-    String sql(Dialect dialect, int channels) {
+    String sql(Syntax dialect, int channels) {
         List<String> parts = new ArrayList<>();
         for (int channel = 0; channel < channels; channel++) {
             parts.add("SELECT " + channel + " AS c, -1 AS s,"
                     + " (SELECT COUNT(*) FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL) AS a, "
-                    + count("outbox_waiting", "available_at", "shard, available_at", "") + " AS b, "
-                    + count("outbox_blocked", "held", "shard", " WHERE held") + " AS d, "
-                    + count("outbox_quarantine", "position", "aggregatetype, aggregateid, position", "") + " AS e, "
-                    + dialect.now() + " AS t");
+                    + count(dialect, "outbox_waiting", "available_at", "shard, available_at", "") + " AS b, "
+                    + count(dialect, "outbox_blocked", "held", "shard", " WHERE held") + " AS d, "
+                    + count(dialect, "outbox_quarantine", "position", "aggregatetype, aggregateid, position", "")
+                    + " AS e, "
+                    + "CURRENT_TIMESTAMP AS t");
             for (int shard = 0; shard < shards; shard++) {
                 String of = " FROM outbox_event WHERE channel = ? AND shard = " + shard;
-                String first = " ORDER BY position LIMIT ";
+                String first = " ORDER BY position";
                 parts.add("SELECT " + channel + ", " + shard + ", COUNT(*), MIN(position), MAX(position),"
-                        + " (SELECT MAX(position)" + of + "), (SELECT occurred_at" + of + first + "1)"
-                        + " FROM (SELECT position" + of + first + COUNTED_OF_SHARD + ") f");
+                        + " (SELECT MAX(position)" + of + "), (SELECT occurred_at" + of + first + dialect.limit(1) + ")"
+                        + " FROM (SELECT position" + of + first + dialect.limit(COUNTED_OF_SHARD) + ") f");
             }
         }
         return String.join(" UNION ALL ", parts);
     }
 
-    private static String count(String table, String columns, String order, String condition) {
+    private static String count(Syntax dialect, String table, String columns, String order, String condition) {
         return "(SELECT COUNT(*) FROM (SELECT " + columns + " FROM " + table + " WHERE channel = ? ORDER BY " + order
-                + " LIMIT " + MOST + ") n" + condition + ")";
-    }
-
-    private void setParameters(PreparedStatement query, List<String> names) throws SQLException {
-        int at = 1;
-        for (String name : names) {
-            for (int i = 0; i < 4 + 3 * shards; i++) {
-                query.setString(at++, name);
-            }
-        }
+                + dialect.limit(MOST) + ") n" + condition + ")";
     }
 
     /** What is known of one channel so far. */
@@ -152,7 +141,7 @@ public final class JdbcBacklog implements Backlog {
         private Instant first;
         private Instant now;
 
-        void add(Dialect dialect, ResultSet row) throws SQLException {
+        void add(Syntax dialect, ResultSet row) throws SQLException {
             if (row.getInt(2) < 0) {
                 paused = row.getLong(3) > 0;
                 waiting = row.getLong(4);

@@ -1,13 +1,10 @@
 package org.eeoutbox.jpa.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlContext;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.EventTable.Row;
-import org.eeoutbox.jpa.store.EventTable.Source;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 
@@ -27,9 +30,6 @@ import org.eeoutbox.spi.ShardId;
 public final class JdbcOutboxStore implements OutboxStore {
 
     private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
-
-    /** For transactions of a few statements, outside any claim. */
-    private static final Duration LONGEST_STANDSTILL = Duration.ofSeconds(5);
 
     /** A read counts as long from this part of the longest hold on. */
     private static final int LONG_READ = 20;
@@ -39,8 +39,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final int shards;
     private final boolean history;
     private final Map<ShardId, BlockedAggregates> blocked;
-    private final LowerBounds lowerBounds;
-    private volatile Statements statements;
+    private final AtomicReference<ClaimReader> reader;
 
     /**
      * A store that has not touched the database yet.
@@ -56,7 +55,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.shards = shards;
         this.history = history;
         this.blocked = new ConcurrentHashMap<>();
-        this.lowerBounds = new LowerBounds(System::nanoTime);
+        this.reader = new AtomicReference<>();
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
@@ -65,7 +64,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.shards = shared.shards;
         this.history = shared.history;
         this.blocked = shared.blocked;
-        this.lowerBounds = shared.lowerBounds;
+        this.reader = shared.reader;
     }
 
     @Override
@@ -82,11 +81,11 @@ public final class JdbcOutboxStore implements OutboxStore {
     public void open(Set<String> channels) {
         Dialect dialect = schema.dialect();
         schema.requireSame(connections.pool());
-        transaction("register the channels " + channels, connection -> {
-            dialect.requireReadCommitted(connection);
-            new Publishers(schema).requireRelays(connection);
+        transaction("register the channels " + channels, sql -> {
+            dialect.requireReadCommitted(sql.connection());
+            Publishers.requireRelays(sql);
             for (String channel : new TreeSet<>(channels)) {
-                ShardNumbers.register(schema, connection, channel, shards);
+                ShardNumbers.register(sql, channel, shards);
             }
             return null;
         });
@@ -109,36 +108,16 @@ public final class JdbcOutboxStore implements OutboxStore {
         }
     }
 
-    private Statements statements() {
-        Statements made = statements;
-        if (made == null) {
-            made = new Statements(schema, history);
-            statements = made;
-        }
-        return made;
+    /** One for all threads' stores, created when the database is first reached. */
+    private ClaimReader reader() {
+        return reader.updateAndGet(known -> known == null ? schema.dialect().newClaimReader() : known);
     }
 
     @Override
     public Set<ShardId> pending(Set<String> channels) {
-        Dialect dialect = schema.dialect();
-        try (Connection connection = connections.pool().getConnection();
-                PreparedStatement query = statements().prepareAny(connection, dialect.pending(), channels.size())) {
-            List<LowerBounds.Slice> slices = lowerBounds.slices();
-            dialect.setAny(query, dialect.setBounds(query, slices), "varchar", channels.toArray());
-            Set<ShardId> pending = new LinkedHashSet<>();
-            Set<ShardId> below = new HashSet<>();
-            long begin = System.nanoTime();
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    ShardId shard = new ShardId(row.getString(1), row.getInt(2));
-                    pending.add(shard);
-                    if (row.getBoolean(3)) {
-                        below.add(shard);
-                    }
-                }
-            }
-            lowerBounds.seen(slices, below, System.nanoTime() - begin);
-            return pending;
+        SqlContext context = schema.context();
+        try (Connection connection = connections.pool().getConnection()) {
+            return new LinkedHashSet<>(reader().pending(context.on(connection), channels));
         } catch (SQLException e) {
             throw failed("look for pending events", e);
         }
@@ -154,56 +133,33 @@ public final class JdbcOutboxStore implements OutboxStore {
     }
 
     private Optional<Claim> claim(RelayTransaction transaction, ShardId shard, Limits limits) {
-        Optional<JdbcClaim> claim =
-                transaction.run("claim " + shard, connection -> claim(connection, transaction, shard, limits));
+        Optional<JdbcClaim> claim = transaction.run("claim " + shard, sql -> claim(sql, transaction, shard, limits));
         claim.ifPresent(present -> transaction.join());
         return claim.map(Claim.class::cast);
     }
 
-    private Optional<JdbcClaim> claim(Connection connection, RelayTransaction transaction, ShardId shard, Limits limits)
+    private Optional<JdbcClaim> claim(Sql sql, RelayTransaction transaction, ShardId shard, Limits limits)
             throws SQLException {
-        String writers = statements().dialect().writers();
-        LowerBounds.Look look = writers == null ? null : lowerBounds.look();
-        String lock = statements().dialect().lockShard(limits.maxHold(), look == null ? "" : writers);
-        long number;
-        boolean due;
-        try (PreparedStatement query = prepare(connection, lock)) {
-            query.setString(1, shard.channel());
-            query.setInt(2, shard.shard());
-            try (ResultSet row = query.executeQuery()) {
-                if (!row.next()) {
-                    return Optional.empty();
-                }
-                int columns = row.getMetaData().getColumnCount();
-                number = row.getLong(columns - 1);
-                due = row.getBoolean(columns);
-                if (look != null) {
-                    lowerBounds.looked(look, row.getString("writers"));
-                }
-            }
+        ClaimReader.Lock lock = reader().lock(sql, shard, limits.maxHold()).orElse(null);
+        if (lock == null) {
+            return Optional.empty();
         }
         JdbcClaim claim = new JdbcClaim(transaction, shard);
-        if (due) {
-            claim.readDue(connection, limits);
+        if (lock.due()) {
+            claim.readDue(sql, limits);
         }
         BlockedAggregates known = blocked.getOrDefault(shard, BlockedAggregates.NONE);
-        BlockedAggregates now = known.at(number, connection, statements(), shard);
+        BlockedAggregates now = known.at(lock.version(), sql, shard);
         if (now != known) {
             blocked.put(shard, now);
         }
         long begin = System.nanoTime();
-        claim.readEvents(connection, now, lowerBounds.of(shard, number), limits);
+        claim.readEvents(sql, now, lock, limits);
         if (System.nanoTime() - begin > limits.maxHold().toNanos() / LONG_READ) {
-            proveLock(connection);
+            // This process may have been frozen while the rows arrived, and have lost the lock meanwhile.
+            sql.exists("SELECT 1");
         }
         return Optional.of(claim);
-    }
-
-    /** This process may have been frozen while the rows were on their way, and the transaction have ended meanwhile. */
-    private static void proveLock(Connection connection) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement("SELECT 1")) {
-            query.executeQuery().close();
-        }
     }
 
     @Override
@@ -211,40 +167,20 @@ public final class JdbcOutboxStore implements OutboxStore {
         if (outcome.isEmpty()) {
             return 0;
         }
-        return transaction("settle events of " + shard, connection -> {
-            prepareSettlement(connection);
-            if (Settlement.needsLock(outcome) || statements().settlesInSteps()) {
-                waitFor(connection, shard);
+        return transaction("settle events of " + shard, sql -> {
+            Dialect dialect = schema.dialect();
+            dialect.prepareSettlement(sql, Transitions.IDLE_TIMEOUT);
+            Transitions transitions = new Transitions(sql, dialect, shard);
+            if (Transitions.needsLock(outcome) || (history && !dialect.movesAtomically())) {
+                transitions.lock();
             }
-            Outcome valid = new LateAnswers(connection, statements(), shard, outcome).valid(outcome);
-            return new Settlement(connection, statements(), shard).apply(valid, List.of());
+            Outcome valid = new LateAnswers(sql, dialect, shard, outcome).valid(outcome);
+            return transitions.settle(valid, List.of(), history);
         });
     }
 
-    private void prepareSettlement(Connection connection) throws SQLException {
-        String prepare = statements().dialect().prepareSettlement(LONGEST_STANDSTILL);
-        if (prepare != null) {
-            try (PreparedStatement query = connection.prepareStatement(prepare)) {
-                query.executeQuery().close();
-            }
-        }
-    }
-
-    private void waitFor(Connection connection, ShardId shard) throws SQLException {
-        try (PreparedStatement query =
-                prepare(connection, statements().dialect().awaitShard())) {
-            query.setString(1, shard.channel());
-            query.setInt(2, shard.shard());
-            query.executeQuery().close();
-        }
-    }
-
-    private PreparedStatement prepare(Connection connection, String sql) throws SQLException {
-        return connection.prepareStatement(schema.text(sql));
-    }
-
-    private <T> T transaction(String what, RelayTransaction.Work<T> work) {
-        RelayTransaction transaction = begin(what, LONGEST_STANDSTILL);
+    private <T> T transaction(String what, LocalTransaction.Work<T> work) {
+        RelayTransaction transaction = begin(what, Transitions.IDLE_TIMEOUT);
         T result = transaction.change(what, work);
         transaction.endUnlessClaimed(what);
         return result;
@@ -252,12 +188,12 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     /** Looks at the schema first, so that a pool of one connection is enough. */
     private RelayTransaction begin(String what, Duration hold) {
-        return new RelayTransaction(what, connections, schema.dialect(), hold, this::failed);
+        return new RelayTransaction(what, connections, schema.context(), hold, this::failed);
     }
 
     private OutboxStoreException failed(String what, SQLException e) {
-        lowerBounds.forget();
-        return new OutboxStoreException("The relay could not " + what + Schema.said(e), e);
+        Optional.ofNullable(reader.get()).ifPresent(ClaimReader::reset);
+        return new OutboxStoreException("The relay could not " + what + SqlErrors.describe(e), e);
     }
 
     private final class JdbcClaim implements Claim {
@@ -288,58 +224,32 @@ public final class JdbcOutboxStore implements OutboxStore {
         }
 
         /** At most half of the claim, so that failures in great number do not keep others from leaving. */
-        void readDue(Connection connection, Limits limits) throws SQLException {
+        void readDue(Sql sql, Limits limits) throws SQLException {
             int most = (limits.rows() + 1) / 2;
             long mostBytes = limits.bytes() / 2;
-            try (PreparedStatement query =
-                    prepare(connection, statements().dialect().read(Source.DUE))) {
-                query.setString(1, shard.channel());
-                query.setInt(2, shard.shard());
-                query.setInt(3, most);
-                query.setLong(4, mostBytes);
-                try (ResultSet row = query.executeQuery()) {
-                    while (row.next()) {
-                        add(EventTable.read(statements().dialect(), row, shard, BlockedAggregates.NONE));
-                    }
-                }
-            }
+            Sql.Mapper<Row> mapper = row -> EventTable.read(sql.syntax(), row, shard, BlockedAggregates.NONE);
+            reader().due(sql, shard, most, mostBytes, mapper).forEach(this::add);
             more = rows.size() == most || bytes >= mostBytes;
         }
 
         /** A statement of its own, after the lock: its snapshot must see what the shard's last holder has removed. */
-        void readEvents(Connection connection, BlockedAggregates blocked, LowerBounds.Bound bound, Limits limits)
-                throws SQLException {
+        void readEvents(Sql sql, BlockedAggregates blocked, ClaimReader.Lock lock, Limits limits) throws SQLException {
             int most = limits.rows() - rows.size();
             long mostBytes = limits.bytes() - bytes;
             if (most <= 0) {
                 more = true;
                 return;
             }
-            int read = 0;
-            long first = 0;
-            long last = 0;
-            try (PreparedStatement query =
-                    prepare(connection, statements().dialect().read(Source.EVENTS))) {
-                query.setString(1, shard.channel());
-                query.setInt(2, shard.shard());
-                query.setLong(3, bound.from());
-                query.setInt(4, most);
-                query.setLong(5, mostBytes);
-                try (ResultSet row = query.executeQuery()) {
-                    for (; row.next(); read++) {
-                        Row event = EventTable.read(statements().dialect(), row, shard, blocked);
-                        last = event.event().position();
-                        first = read == 0 ? last : first;
-                        if (event.isHeld()) {
-                            parked.add(event.event());
-                        } else {
-                            add(event);
-                        }
-                    }
+            Sql.Mapper<Row> mapper = row -> EventTable.read(sql.syntax(), row, shard, blocked);
+            ClaimReader.Page<Row> page = reader().events(sql, lock, most, mostBytes, mapper);
+            for (Row row : page.rows()) {
+                if (row.isHeld()) {
+                    parked.add(row.event());
+                } else {
+                    add(row);
                 }
             }
-            lowerBounds.read(bound, first, last);
-            more |= read == most || bytes >= limits.bytes() || !parked.isEmpty();
+            more |= page.more() || bytes >= limits.bytes() || !parked.isEmpty();
         }
 
         private void add(Row row) {
@@ -365,7 +275,8 @@ public final class JdbcOutboxStore implements OutboxStore {
             int settled = outcome.isEmpty() && parked.isEmpty()
                     ? 0
                     : transaction.change(
-                            what, connection -> new Settlement(connection, statements(), shard).apply(outcome, parked));
+                            what,
+                            sql -> new Transitions(sql, schema.dialect(), shard).settle(outcome, parked, history));
             transaction.endUnlessClaimed(what);
             return settled;
         }

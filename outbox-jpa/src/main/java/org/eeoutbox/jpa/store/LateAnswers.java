@@ -4,9 +4,6 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,6 +16,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -36,50 +38,26 @@ import org.eeoutbox.spi.ShardId;
 final class LateAnswers {
 
     private static final String READ =
-            "SELECT " + EventTable.COLUMNS + ", " + EventTable.OF_WAITING + " FROM outbox_waiting WHERE id = ANY(?)";
+            "SELECT " + EventColumns.ALL + ", " + ClaimReader.Source.DUE.extra() + " FROM outbox_waiting";
 
     private final Map<UUID, Row> waiting = new HashMap<>();
     private final Set<UUID> pending = new HashSet<>();
 
-    LateAnswers(Connection connection, Statements statements, ShardId shard, Outcome outcome) throws SQLException {
+    LateAnswers(Sql sql, Dialect dialect, ShardId shard, Outcome outcome) throws SQLException {
         Map<Boolean, List<OutboxEvent>> events = Stream.concat(
                         outcome.published().stream(), outcome.failed().stream().map(Failed::claimed))
                 .map(Row.class::cast)
                 .collect(partitioningBy(Row::isWaiting, mapping(Row::event, toList())));
-        readWaiting(connection, statements, shard, events.get(true));
-        readPending(connection, statements, shard, events.get(false));
-    }
-
-    private void readPending(Connection connection, Statements statements, ShardId shard, List<OutboxEvent> events)
-            throws SQLException {
-        if (events.isEmpty()) {
-            return;
+        if (!events.get(true).isEmpty()) {
+            Where where = dialect.byIds(sql, events.get(true));
+            Sql.Mapper<Row> mapper = row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
+            sql.list(mapper, READ + where.text(), where.parameters())
+                    .forEach(row -> waiting.put(row.event().id(), row));
         }
-        String sql = "SELECT id FROM outbox_event" + statements.dialect().someEvents();
-        try (PreparedStatement query = statements.prepareAny(connection, sql, events.size())) {
-            statements.dialect().setEvents(query, shard, events);
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    pending.add(row.getObject(1, UUID.class));
-                }
-            }
-        }
-    }
-
-    private void readWaiting(Connection connection, Statements statements, ShardId shard, List<OutboxEvent> events)
-            throws SQLException {
-        if (events.isEmpty()) {
-            return;
-        }
-        Object[] ids = events.stream().map(OutboxEvent::id).toArray();
-        try (PreparedStatement query = statements.prepareAny(connection, READ, ids.length)) {
-            statements.dialect().setAny(query, 1, "uuid", ids);
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    Row found = EventTable.read(statements.dialect(), row, shard, BlockedAggregates.NONE);
-                    waiting.put(found.event().id(), found);
-                }
-            }
+        if (!events.get(false).isEmpty()) {
+            Where where = dialect.inShard(sql, shard, events.get(false));
+            String query = "SELECT id FROM outbox_event" + where.text();
+            pending.addAll(sql.list(row -> dialect.uuid(row, 1), query, where.parameters()));
         }
     }
 

@@ -2,13 +2,12 @@ package org.eeoutbox.jpa.store;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
 
 /**
  * Which outbox some tables belong to: no two were made at the same microsecond, and a copy is somewhere else. Only a copy
@@ -30,10 +29,9 @@ record Origin(Dialect dialect, TableNames names, String address, Made made) {
 
     private static Made made(Connection connection, Dialect dialect, TableNames names) throws SQLException {
         String sql = "SELECT applied_at, " + dialect.place(names) + " FROM outbox_schema WHERE version = 1";
-        try (Statement query = connection.createStatement();
-                ResultSet row = query.executeQuery(dialect.text(names, sql))) {
-            return row.next() ? new Made(dialect.instant(row, 1), row.getString(2)) : null;
-        }
+        return Sql.verbatim(connection)
+                .first(row -> new Made(dialect.instant(row, 1), row.getString(2)), dialect.text(names, sql))
+                .orElse(null);
     }
 
     /** At the same address the tables may not be seen yet: whoever makes them may not have committed. */
@@ -48,8 +46,7 @@ record Origin(Dialect dialect, TableNames names, String address, Made made) {
 
     private boolean isSame(Connection another) throws SQLException {
         return Dialect.of(another).name().equals(dialect.name())
-                && Schema.missing(another, dialect, names, List.of("outbox_schema"))
-                        .isEmpty()
+                && dialect.exists(another, names, "outbox_schema")
                 && Objects.equals(made(another, dialect, names), made);
     }
 }

@@ -1,10 +1,12 @@
 package org.eeoutbox.jpa.store;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlContext;
 
 /**
  * A local transaction of the relay's. Claims may share one: it ends with the last of them, and a failure in one ends it
@@ -12,15 +14,11 @@ import org.eeoutbox.OutboxStoreException;
  */
 final class RelayTransaction {
 
-    /** A part of the transaction. */
-    interface Work<T> {
-        T in(Connection connection) throws SQLException;
-    }
-
     private final Connections connections;
-    private final Dialect dialect;
+    private final Sql sql;
+    private final LocalTransaction transaction;
     private final BiFunction<String, SQLException, OutboxStoreException> failures;
-    private Connection connection;
+    private boolean ended;
     private int claims;
     private boolean changed;
 
@@ -34,33 +32,25 @@ final class RelayTransaction {
     RelayTransaction(
             String what,
             Connections connections,
-            Dialect dialect,
+            SqlContext context,
             Duration hold,
             BiFunction<String, SQLException, OutboxStoreException> failures) {
         this.connections = connections;
-        this.dialect = dialect;
         this.failures = failures;
         try {
-            connection = begin(hold);
+            sql = context.on(connections.take());
         } catch (SQLException e) {
             throw failures.apply(what, e);
         }
-    }
-
-    private Connection begin(Duration hold) throws SQLException {
-        Connection begun = connections.take();
-        try {
-            dialect.begin(begun, hold);
-            begun.setAutoCommit(false);
-            return begun;
-        } catch (SQLException | RuntimeException | Error e) {
-            close(begun, e);
-            throw e;
-        }
+        transaction = new LocalTransaction(sql);
+        run(what, first -> {
+            transaction.begin(hold);
+            return null;
+        });
     }
 
     boolean hasEnded() {
-        return connection == null;
+        return ended;
     }
 
     /** Another claim takes part. */
@@ -74,18 +64,18 @@ final class RelayTransaction {
     }
 
     /** Does something that is to be committed. */
-    <T> T change(String what, Work<T> work) {
+    <T> T change(String what, LocalTransaction.Work<T> work) {
         changed = true;
         return run(what, work);
     }
 
     /** Does a part of the work. */
-    <T> T run(String what, Work<T> work) {
+    <T> T run(String what, LocalTransaction.Work<T> work) {
         try {
-            if (connection == null) {
+            if (ended) {
                 throw new OutboxStoreException("The transaction has ended: another of its claims has failed.");
             }
-            return work.in(connection);
+            return work.in(sql);
         } catch (SQLException e) {
             abandon(e);
             throw failures.apply(what, e);
@@ -99,53 +89,18 @@ final class RelayTransaction {
     void endUnlessClaimed(String what) {
         if (claims == 0) {
             run(what, last -> {
-                end(last, changed);
-                connections.giveBack(last);
-                connection = null;
+                transaction.end(changed);
+                connections.giveBack(last.connection());
+                ended = true;
                 return null;
             });
         }
     }
 
-    private void end(Connection last, boolean commit) throws SQLException {
-        if (commit) {
-            last.commit();
-        } else {
-            last.rollback();
-        }
-        last.setAutoCommit(true);
-        dialect.end(last);
-    }
-
-    /**
-     * Gives the connection back whatever happens, or the pool runs dry. Pools may wrap what a broken connection throws
-     * into exceptions that are unchecked.
-     */
     private void abandon(Throwable reason) {
-        Connection failed = connection;
-        connection = null;
-        if (failed == null) {
-            return;
-        }
-        try {
-            end(failed, false);
-        } catch (SQLException | RuntimeException e) {
-            suppress(reason, e);
-        }
-        close(failed, reason);
-    }
-
-    private static void close(Connection connection, Throwable reason) {
-        try {
-            connection.close();
-        } catch (SQLException | RuntimeException e) {
-            suppress(reason, e);
-        }
-    }
-
-    private static void suppress(Throwable reason, Exception another) {
-        if (another != reason) {
-            reason.addSuppressed(another);
+        if (!ended) {
+            ended = true;
+            transaction.abandon(reason);
         }
     }
 }

@@ -1,60 +1,64 @@
 package org.eeoutbox.jpa.store;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Mutex;
+import org.eeoutbox.jpa.schema.Publisher;
 
 /** Into how many shards each channel is divided: all nodes have to agree, or events of one aggregate go into two. */
 final class ShardNumbers {
 
     private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
 
-    private static final String DIVIDE_ANEW = "UPDATE outbox_channel SET shards ="
-            + " CASE WHEN shards < 0 THEN ? ELSE ? END WHERE channel = ? AND ABS(shards) <> ?"
-            + " AND paused_since IS NOT NULL"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = ?)"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = ?)"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_quarantine q WHERE q.channel = ?)";
+    private static final String DIVIDE_ANEW =
+            "UPDATE outbox_channel SET " + Publisher.SET_SHARDS + " WHERE channel = ? AND " + Publisher.SHARDS + " <> ?"
+                    + " AND paused_since IS NOT NULL"
+                    + " AND NOT EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = ?)"
+                    + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = ?)"
+                    + " AND NOT EXISTS (SELECT 1 FROM outbox_quarantine q WHERE q.channel = ?)";
+
+    /** The class of errors that a missing right belongs to, on all databases. */
+    private static final String NO_RIGHT = "42";
 
     private ShardNumbers() {}
 
     /** Makes a channel known that a relay serves, with its shards. */
-    static void register(Schema schema, Connection connection, String channel, int shards) throws SQLException {
-        boolean known = of(schema::text, connection, channel, 0) != 0;
-        update(schema, connection, schema.dialect().registerChannel(), channel, shards);
-        require(schema::text, connection, channel, shards);
-        Optional<String> lost = beyond(schema::text, connection, channel, shards);
+    static void register(Sql sql, String channel, int shards) throws SQLException {
+        boolean known = !addChannel(sql, channel, shards, Publisher.RELAY);
+        require(sql, channel, shards);
+        Optional<String> lost = beyond(sql, channel, shards);
         if (lost.isPresent() && !known) {
             throw new OutboxConfigurationException(lost.get());
         }
         // The number of a channel that is known cannot be changed while there are events.
         lost.ifPresent(problem -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-104 {0}", problem));
-        update(schema, connection, schema.dialect().registerShards(), channel, shards);
+        addShards(sql, channel, shards);
     }
 
-    private static void update(Schema schema, Connection connection, String sql, String channel, int shards)
-            throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(schema.text(sql))) {
-            statement.setString(1, channel);
-            statement.setInt(2, shards);
-            statement.executeUpdate();
+    /** Adds a channel and returns whether it is new. The caller holds {@link Mutex#CHANNELS}. */
+    static boolean addChannel(Sql sql, String channel, int shards, Publisher publisher) throws SQLException {
+        String insert = "INSERT INTO outbox_channel (channel, shards) VALUES (?, ?)";
+        return of(sql, channel, 0) == 0 && sql.update(insert, channel, publisher.encode(shards)) > 0;
+    }
+
+    /** Adds the missing shards of a channel. The caller holds {@link Mutex#CHANNELS}. */
+    static void addShards(Sql sql, String channel, int shards) throws SQLException {
+        List<Integer> known =
+                sql.list(row -> row.getInt(1), "SELECT shard FROM outbox_shard WHERE channel = ?", channel);
+        for (int shard = 0; shard < shards; shard++) {
+            if (!known.contains(shard)) {
+                sql.update("INSERT INTO outbox_shard (channel, shard) VALUES (?, ?)", channel, shard);
+            }
         }
     }
 
-    /**
-     * Refuses another number than the channel has, unless it is drained and paused: then that is changed.
-     *
-     * @param text makes of a statement what the database understands
-     */
-    static void require(UnaryOperator<String> text, Connection connection, String channel, int shards)
-            throws SQLException {
-        int there = of(text, connection, channel, shards);
-        if (there != shards && !divideAnew(text, connection, channel, shards)) {
+    /** Refuses another number than the channel has, unless it is drained and paused: then that is changed. */
+    static void require(Sql sql, String channel, int shards) throws SQLException {
+        int there = of(sql, channel, shards);
+        if (there != shards && !divideAnew(sql, channel, shards)) {
             throw refusal(channel, there, shards);
         }
     }
@@ -63,24 +67,16 @@ final class ShardNumbers {
      * What is wrong if events have been stored above that number, as by a node that came before the first relay: nobody
      * looks for them. Former shards stay known, for replays.
      */
-    private static Optional<String> beyond(
-            UnaryOperator<String> text, Connection connection, String channel, int shards) throws SQLException {
+    private static Optional<String> beyond(Sql sql, String channel, int shards) throws SQLException {
         for (String table : List.of("outbox_event", "outbox_waiting")) {
-            try (PreparedStatement query = connection.prepareStatement(
-                    text.apply("SELECT MAX(shard) FROM " + table + " t WHERE channel = ? AND shard >= ?"
-                            + " AND NOT EXISTS (SELECT 1 FROM outbox_shard s WHERE s.channel = t.channel"
-                            + " AND s.shard = t.shard)"))) {
-                query.setString(1, channel);
-                query.setInt(2, shards);
-                try (ResultSet row = query.executeQuery()) {
-                    row.next();
-                    int highest = row.getInt(1);
-                    if (!row.wasNull()) {
-                        return Optional.of("The channel '" + channel + "' has events in shard " + highest
-                                + ", and outbox.shards is " + shards + ", so no relay looks for them. Set outbox.shards"
-                                + " to the number of the node that has stored them, on all nodes.");
-                    }
-                }
+            String query = "SELECT MAX(shard) FROM " + table + " t WHERE channel = ? AND shard >= ?"
+                    + " AND NOT EXISTS (SELECT 1 FROM outbox_shard s WHERE s.channel = t.channel AND s.shard = t.shard)";
+            int highest =
+                    sql.first(row -> row.getInt(1), query, channel, shards).orElse(0);
+            if (highest >= shards) {
+                return Optional.of("The channel '" + channel + "' has events in shard " + highest
+                        + ", and outbox.shards is " + shards + ", so no relay looks for them. Set outbox.shards"
+                        + " to the number of the node that has stored them, on all nodes.");
             }
         }
         return Optional.empty();
@@ -94,47 +90,29 @@ final class ShardNumbers {
                 + " number.");
     }
 
-    /** The sign says who publishes ({@link Publishers}). */
-    static int of(UnaryOperator<String> text, Connection connection, String channel, int unknown) throws SQLException {
-        try (PreparedStatement query =
-                connection.prepareStatement(text.apply("SELECT ABS(shards) FROM outbox_channel WHERE channel = ?"))) {
-            query.setString(1, channel);
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? row.getInt(1) : unknown;
-            }
-        }
+    static int of(Sql sql, String channel, int unknown) throws SQLException {
+        String query = "SELECT " + Publisher.SHARDS + " FROM outbox_channel WHERE channel = ?";
+        return sql.first(row -> row.getInt(1), query, channel).orElse(unknown);
     }
 
     /**
      * Changes the number of a channel that holds no event and was paused, which nobody does by chance: nodes that go on
      * with the old number could not be seen. Shards that are too many stay, empty. Of several nodes, one does it.
      */
-    private static boolean divideAnew(UnaryOperator<String> text, Connection connection, String channel, int shards)
-            throws SQLException {
-        try (PreparedStatement change = connection.prepareStatement(text.apply(DIVIDE_ANEW))) {
-            change.setInt(1, -shards);
-            change.setInt(2, shards);
-            change.setString(3, channel);
-            change.setInt(4, shards);
-            for (int i = 5; i <= 7; i++) {
-                change.setString(i, channel);
-            }
-            change.executeUpdate();
+    private static boolean divideAnew(Sql sql, String channel, int shards) throws SQLException {
+        try {
+            sql.update(DIVIDE_ANEW, shards, channel, shards, channel, channel, channel);
         } catch (SQLException e) {
-            if (String.valueOf(e.getSQLState()).startsWith(Schema.NO_RIGHT)) {
+            if (String.valueOf(e.getSQLState()).startsWith(NO_RIGHT)) {
                 return false;
             }
             throw e;
         }
-        if (of(text, connection, channel, shards) != shards) {
+        if (of(sql, channel, shards) != shards) {
             return false;
         }
         // They name the shards as they were. The next event of such an aggregate has the one left out as predecessor.
-        try (PreparedStatement forget = connection.prepareStatement(
-                text.apply("DELETE FROM outbox_blocked WHERE channel = ? AND held = FALSE"))) {
-            forget.setString(1, channel);
-            forget.executeUpdate();
-        }
+        BlockedTable.clearSkipped(sql, channel);
         return true;
     }
 }

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.jdbc.Names;
 
 /**
  * What the tables are called. All SQL of the outbox is written with the names of the scripts, {@code outbox_event} and
@@ -15,7 +16,7 @@ import org.eeoutbox.OutboxConfigurationException;
  * @param schema where the tables are; {@code null} for the current schema of the connection
  * @param prefix what the names of all tables and indexes begin with
  */
-public record TableNames(String schema, String prefix) {
+public record TableNames(String schema, String prefix) implements Names {
 
     /** The key of the schema. */
     public static final String SCHEMA_KEY = "outbox.table.schema";
@@ -60,7 +61,8 @@ public record TableNames(String schema, String prefix) {
     }
 
     /** Whether the names mean what they say; the database chooses the case of the others. */
-    boolean areQuoted() {
+    @Override
+    public boolean areQuoted() {
         return !prefix.equals("outbox_");
     }
 
@@ -70,12 +72,14 @@ public record TableNames(String schema, String prefix) {
      * @param sql a text with the names of the scripts
      * @return the same text if the names are the default ones
      */
+    @Override
     public String in(String sql) {
         return replace(sql, schema, '"');
     }
 
     /** The same where constraints and indexes take the schema of their table. */
-    String inDefinition(String sql, char quote) {
+    @Override
+    public String inDefinition(String sql, char quote) {
         return replace(sql, null, quote);
     }
 
@@ -98,7 +102,8 @@ public record TableNames(String schema, String prefix) {
     }
 
     /** The name of a relation as a value, without its schema; in lower case if names are not quoted. */
-    String value(String relation) {
+    @Override
+    public String value(String relation) {
         return prefix + relation.substring("outbox_".length());
     }
 }

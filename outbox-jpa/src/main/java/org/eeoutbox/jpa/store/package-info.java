@@ -1,2 +1,2 @@
-/** The tables by JDBC: the relay's store, the dialect of each database, and the check of the schema. */
+/** The tables by JDBC: the relay's store, and the state transitions that it shares with operations. */
 package org.eeoutbox.jpa.store;

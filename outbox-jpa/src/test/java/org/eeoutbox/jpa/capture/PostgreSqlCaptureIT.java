@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -69,10 +70,12 @@ class PostgreSqlCaptureIT {
                 PostgreSqlRoles.as("outbox_application", postgres).getConnection()) {
             TransactionSql sql = new TransactionSql.ByConnection(connection);
             String id = UUID.randomUUID().toString();
-            Object[] parameters = {"billing", id, "billing", "/shop", "order", "7", 1L};
-            String receive = schema.text(schema.dialect().receiveAndAdvance());
-            assertThat(sql.query(receive, parameters)).hasSize(1);
-            assertThat(sql.query(receive, parameters)).isEmpty();
+            InboxDialect.SequenceKey key = new InboxDialect.SequenceKey("billing", "/shop", "order", "7");
+
+            assertThat(schema.dialect().receiveAndAdvance(sql, id, key, 1).isNew())
+                    .isTrue();
+            assertThat(schema.dialect().receiveAndAdvance(sql, id, key, 1).isNew())
+                    .isFalse();
         }
     }
 

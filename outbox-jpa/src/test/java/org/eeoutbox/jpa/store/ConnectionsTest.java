@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.db.h2.H2Dialect;
+import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -42,9 +44,13 @@ class ConnectionsTest {
         Connection second = connections.take();
         connections.giveBack(second);
         RelayTransaction transaction = new RelayTransaction(
-                "test", connections, new H2Dialect(), Duration.ofSeconds(5), OutboxStoreException::new);
-        assertThatThrownBy(() -> transaction.run("fail", connection -> {
-                    assertThat(connection).isSameAs(second);
+                "test",
+                connections,
+                new SqlContext(new H2Dialect(), TableNames.DEFAULT),
+                Duration.ofSeconds(5),
+                OutboxStoreException::new);
+        assertThatThrownBy(() -> transaction.run("fail", sql -> {
+                    assertThat(sql.connection()).isSameAs(second);
                     throw new SQLException("the test lets it fail");
                 }))
                 .isInstanceOf(OutboxStoreException.class);

@@ -7,9 +7,9 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.util.Arrays;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DialectsTest {
 
     static Stream<String> databases() {
-        return Arrays.stream(Dialect.class.getPermittedSubclasses())
-                .map(type -> type.getSimpleName().replace("Dialect", ""));
+        return Dialect.all().stream()
+                .map(dialect -> dialect.getClass().getSimpleName().replace("Dialect", ""));
     }
 
     @ParameterizedTest
@@ -31,6 +31,7 @@ class DialectsTest {
         requireContract("store.JdbcOutboxStoreContract", "store." + database + "OwnSchema");
         requireContract("operations.OperationsContract", "operations." + database + "Operations");
         requireContract("retention.RetentionContract", "retention." + database + "Retention");
+        requireContract("inbox.InboxContract", "inbox." + database + "Inbox");
     }
 
     /** Surefire runs a Test, Failsafe an IT. */

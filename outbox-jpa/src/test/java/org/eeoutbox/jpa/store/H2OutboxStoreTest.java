@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.spi.OutboxStore;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterAll;
@@ -125,7 +126,7 @@ class H2OutboxStoreTest extends JdbcOutboxStoreContract {
 
     private int shardsOfDrained() throws SQLException {
         try (Connection connection = pool.getConnection()) {
-            return ShardNumbers.of(schema()::text, connection, "drained", 0);
+            return ShardNumbers.of(schema().context().on(connection), "drained", 0);
         }
     }
 

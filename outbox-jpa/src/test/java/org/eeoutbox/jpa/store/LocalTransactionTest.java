@@ -12,12 +12,17 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.db.h2.H2Dialect;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
 class LocalTransactionTest {
 
     private static final String TABLE = "CREATE TABLE IF NOT EXISTS done (what INT)";
+
+    private static final SqlContext H2 = new SqlContext(new H2Dialect(), TableNames.DEFAULT);
 
     private final JdbcDataSource database = new JdbcDataSource();
 
@@ -52,9 +57,9 @@ class LocalTransactionTest {
     }
 
     private int insert(DataSource source) throws SQLException {
-        return LocalTransaction.run(source, new H2Dialect(), Duration.ofSeconds(5), connection -> {
-            connection.createStatement().execute(TABLE);
-            return connection.createStatement().executeUpdate("INSERT INTO done VALUES (1)");
+        return LocalTransaction.run(source, H2, Duration.ofSeconds(5), sql -> {
+            sql.execute(TABLE);
+            return sql.update("INSERT INTO done VALUES (1)");
         });
     }
 
@@ -89,7 +94,7 @@ class LocalTransactionTest {
                 });
         assertThatThrownBy(() -> insert(wrapping)).isSameAs(lost);
         IllegalStateException other = new IllegalStateException("The pool is closed.");
-        assertThatThrownBy(() -> LocalTransaction.run(database, new H2Dialect(), Duration.ofSeconds(5), connection -> {
+        assertThatThrownBy(() -> LocalTransaction.run(database, H2, Duration.ofSeconds(5), sql -> {
                     throw new UndeclaredThrowableException(other);
                 }))
                 .hasCause(other);

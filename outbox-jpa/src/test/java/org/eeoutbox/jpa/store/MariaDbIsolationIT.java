@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -18,6 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.eeoutbox.jpa.MariaDbServer;
+import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.dialect.CaptureDialect;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Limits;
@@ -133,22 +136,14 @@ class MariaDbIsolationIT {
     private static List<Long> write(List<String> aggregates) throws SQLException {
         try (Connection connection = impatient()) {
             execute(connection, "SELECT COUNT(*) FROM outbox_aggregate");
-            List<Long> sequences = new ArrayList<>();
-            try (PreparedStatement query =
-                    connection.prepareStatement(schema.text(schema.dialect().advanceCounters(aggregates.size())))) {
-                int at = 0;
-                for (String aggregate : aggregates) {
-                    query.setString(++at, "orders");
-                    query.setString(++at, "order");
-                    query.setString(++at, aggregate);
-                    query.setLong(++at, 1);
-                }
-                try (ResultSet row = query.executeQuery()) {
-                    while (row.next()) {
-                        sequences.add(row.getLong(4));
-                    }
-                }
-            }
+            List<CaptureDialect.Counter> increments = aggregates.stream()
+                    .map(id -> new CaptureDialect.Counter("orders", "order", id, 1))
+                    .toList();
+            List<Long> sequences =
+                    schema.dialect().advanceCounters(new TransactionSql.ByConnection(connection), increments).stream()
+                            .sorted(Comparator.comparing(CaptureDialect.Counter::id))
+                            .map(CaptureDialect.Counter::value)
+                            .toList();
             insert(connection, FIRST, sequences.get(2));
             connection.commit();
             return sequences;

@@ -26,10 +26,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -156,13 +162,9 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     void whoeverWaitedForAShardAndStandsStillLosesItToo() throws SQLException {
         insert("orders", 3, "a", 1, "x");
         OutboxStore other = store(8);
-        try (Connection frozen = dataSource().getConnection();
-                PreparedStatement lock =
-                        frozen.prepareStatement(names().in(schema().dialect().awaitShard()))) {
+        try (Connection frozen = dataSource().getConnection()) {
             frozen.setAutoCommit(false);
-            lock.setString(1, SHARD.channel());
-            lock.setInt(2, SHARD.shard());
-            lock.executeQuery().close();
+            new Transitions(schema().context().on(frozen), schema().dialect(), SHARD).lock();
             assertThat(other.claim(SHARD, LIMITS)).isEmpty();
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 Optional<Claim> taken = other.claim(SHARD, LIMITS);
@@ -221,22 +223,18 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
         insert("orders", 3, "a", 1, "x");
         execute("ANALYZE outbox_event");
         Dialect dialect = schema().dialect();
-        String read = dialect.read(EventTable.Source.EVENTS);
-        String settle =
-                dialect.moveToHistory("outbox_event", dialect.someEvents()).get(0);
+        ClaimReader reader = dialect.newClaimReader();
+        String read = reader.query(ClaimReader.Source.EVENTS);
+        String settle = firstStatement(sql ->
+                dialect.moveToHistory(sql, "outbox_event", EventColumns.ALL, dialect.inShard(sql, SHARD, List.of())));
         try (Connection relay = dataSource().getConnection()) {
             relay.setAutoCommit(false);
             assertThat(plan(relay, read, 0L, 100, 1_000_000L)).contains("Seq Scan");
-            try (PreparedStatement lock =
-                    relay.prepareStatement(names().in(dialect.lockShard(Duration.ofSeconds(5), "")))) {
-                lock.setString(1, SHARD.channel());
-                lock.setInt(2, SHARD.shard());
-                lock.executeQuery().close();
-            }
+            reader.lock(schema().context().on(relay), SHARD, Duration.ofSeconds(5));
             assertThat(plan(relay, read, 0L, 100, 1_000_000L))
                     .containsPattern("Index Cond: .*position")
                     .doesNotContain("Seq Scan", "Sort");
-            assertThat(plan(relay, dialect.read(EventTable.Source.DUE), 100, 1_000_000L))
+            assertThat(plan(relay, reader.query(ClaimReader.Source.DUE), 100, 1_000_000L))
                     .containsPattern("Index Cond: .*available_at")
                     .doesNotContain("Seq Scan", "Sort");
             assertThat(plan(relay, settle, relay.createArrayOf("bigint", new Long[] {1L, 9L}), 1L, 9L))
@@ -248,7 +246,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     /** Of a statement whose first parameters are channel and shard. */
     private String plan(Connection connection, String sql, Object... more) throws SQLException {
-        try (PreparedStatement explain = connection.prepareStatement(names().in("EXPLAIN " + sql))) {
+        try (PreparedStatement explain = connection.prepareStatement(schema().text("EXPLAIN " + sql))) {
             explain.setString(1, SHARD.channel());
             explain.setInt(2, SHARD.shard());
             for (int i = 0; i < more.length; i++) {
@@ -355,7 +353,11 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     /** What it had committed last may be lost, and positions be given out again. */
     @Test
     void aServerThatHasRecoveredFromACrashCountsAsAnother() throws SQLException {
-        String writers = "SELECT " + schema().dialect().writers() + "1";
+        String writers = "SELECT writers FROM ("
+                + firstStatement(sql -> schema().dialect().newClaimReader().lock(sql, SHARD, Duration.ofSeconds(5)))
+                        .replace("channel = ?", "channel = 'orders'")
+                        .replace("shard = ?", "shard = 3")
+                + ") claim";
         String before = server(writers);
         crash();
         await().atMost(Duration.ofSeconds(30))
@@ -370,5 +372,19 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     @Override
     void endIdleTransactions() throws SQLException {
         execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction'");
+    }
+
+    /** The first statement that an operation runs. */
+    private String firstStatement(LocalTransaction.Work<?> operation) throws SQLException {
+        Schema schema = schema();
+        List<String> statements = new ArrayList<>();
+        UnaryOperator<String> recording = text -> {
+            statements.add(text);
+            return schema.text(text);
+        };
+        try (Connection connection = dataSource().getConnection()) {
+            operation.in(new Sql(connection, schema.dialect(), recording, 0));
+        }
+        return statements.get(0);
     }
 }

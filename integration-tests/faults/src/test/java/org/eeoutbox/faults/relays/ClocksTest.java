@@ -23,6 +23,10 @@ class ClocksTest {
             .that()
             .resideInAnyPackage(
                     "org.eeoutbox.relay..",
+                    "org.eeoutbox.jpa.jdbc..",
+                    "org.eeoutbox.jpa.schema..",
+                    "org.eeoutbox.jpa.dialect..",
+                    "org.eeoutbox.jpa.db..",
                     "org.eeoutbox.jpa.store..",
                     "org.eeoutbox.jpa.retention..",
                     "org.eeoutbox.jpa.operations..")

@@ -1,11 +1,7 @@
-package org.eeoutbox.jpa.retention;
+package org.eeoutbox.jpa.db.postgresql;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -16,20 +12,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.eeoutbox.jpa.store.History;
+import org.eeoutbox.jpa.dialect.RetentionDialect;
+import org.eeoutbox.jpa.jdbc.Names;
+import org.eeoutbox.jpa.jdbc.Sql;
 
 /**
  * The partitions of outbox_published on PostgreSQL: some hours, or days of a long retention, ahead of time, and none that
  * is past its retention. A role that may not create tables leaves everything in the default partition, where the batches
  * clean up.
  */
-final class Partitions {
+final class Partitions implements RetentionDialect.HistoryTables {
 
     private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
 
     private static final String DEFAULT = "outbox_published_default";
-    private static final String OWN = "published_p";
-    private static final String STEM = "outbox_" + OWN;
+    private static final String STEM = "outbox_published_p";
     private static final Duration LONGEST_HOURLY = Duration.ofDays(2);
     private static final int AHEAD = 3;
     private static final int LONGEST_STANDSTILL_MILLIS = 2_000;
@@ -49,9 +46,10 @@ final class Partitions {
     private static final String MADE_BY_ANOTHER = "42P07";
     private static final String DROPPED_BY_ANOTHER = "42P01";
 
-    private final Transactions transactions;
+    private final RetentionDialect.Runner transactions;
+    private final Names names;
     private final Duration retention;
-    private final Archiver archiver;
+    private final RetentionDialect.Archiver archiver;
     private final ChronoUnit width;
     private final AtomicInteger inUse = new AtomicInteger();
     private volatile boolean mayNot;
@@ -59,13 +57,10 @@ final class Partitions {
 
     private record Sight(OffsetDateTime now, List<String> there) {}
 
-    /** Hands a query's rows to the archives, if there are any. */
-    interface Archiver {
-        void archive(PreparedStatement query) throws SQLException;
-    }
-
-    Partitions(Transactions transactions, Duration retention, Archiver archiver) {
+    Partitions(
+            RetentionDialect.Runner transactions, Names names, Duration retention, RetentionDialect.Archiver archiver) {
         this.transactions = transactions;
+        this.names = names;
         this.retention = retention;
         this.archiver = archiver;
         this.width = retention.compareTo(LONGEST_HOURLY) <= 0 ? ChronoUnit.HOURS : ChronoUnit.DAYS;
@@ -77,8 +72,10 @@ final class Partitions {
      * @return the tables whose old rows are to be deleted one by one; not those that go with their partition once it is
      *     old as a whole, or nobody uses it any more
      */
-    List<String> turn() throws SQLException {
-        Optional<Sight> sight = transactions.alone(connection -> new Sight(now(connection), names(connection)));
+    @Override
+    public List<String> rotate() throws SQLException {
+        Optional<Sight> sight =
+                transactions.alone(sql -> new Sight(sql.now().atOffset(ZoneOffset.UTC), partitions(sql)));
         List<String> toEmpty = new ArrayList<>(List.of(DEFAULT));
         List<String> used =
                 sight.isPresent() ? turn(sight.get().now(), sight.get().there()) : List.of();
@@ -125,16 +122,14 @@ final class Partitions {
         String name = STEM + text(period);
         OffsetDateTime end = period.plus(1, width);
         try {
-            transactions.alone(connection -> {
-                if (defaultIsSmall(connection)) {
-                    limitLocks(connection, 100);
-                    execute(connection, "CREATE TABLE " + name + " (LIKE outbox_published INCLUDING ALL)");
+            transactions.alone(sql -> {
+                if (defaultIsSmall(sql)) {
+                    limitLocks(sql, 100);
+                    sql.execute("CREATE TABLE " + name + " (LIKE outbox_published INCLUDING ALL)");
                     // As the default one has it, for the case that its rows are deleted one by one.
-                    execute(connection, "ALTER TABLE " + name + " REPLICA IDENTITY FULL");
-                    execute(
-                            connection,
-                            "ALTER TABLE outbox_published ATTACH PARTITION " + name + " FOR VALUES FROM ('" + from
-                                    + "') TO ('" + end + "')");
+                    sql.execute("ALTER TABLE " + name + " REPLICA IDENTITY FULL");
+                    sql.execute("ALTER TABLE outbox_published ATTACH PARTITION " + name + " FOR VALUES FROM ('" + from
+                            + "') TO ('" + end + "')");
                 }
                 return true;
             });
@@ -157,29 +152,23 @@ final class Partitions {
         }
     }
 
-    private boolean defaultIsSmall(Connection connection) throws SQLException {
-        try (PreparedStatement query =
-                connection.prepareStatement("SELECT pg_relation_size(to_regclass(?)) < " + LARGEST_DEFAULT_TO_SCAN)) {
-            query.setString(1, transactions.names().in(DEFAULT));
-            boolean small;
-            try (ResultSet row = query.executeQuery()) {
-                small = row.next() && row.getBoolean(1);
-            }
-            if (!small && !told) {
-                told = true;
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "OUTBOX-122 outbox_published_default is too large to make partitions beside it; old rows are"
-                                + " deleted one by one. Put a new one into its place (docs/operations/README.md).");
-            }
-            return small;
+    private boolean defaultIsSmall(Sql sql) throws SQLException {
+        boolean small = sql.exists(
+                "SELECT 1 WHERE pg_relation_size(to_regclass('" + DEFAULT + "')) < " + LARGEST_DEFAULT_TO_SCAN);
+        if (!small && !told) {
+            told = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-122 outbox_published_default is too large to make partitions beside it; old rows are"
+                            + " deleted one by one. Put a new one into its place (docs/operations/README.md).");
         }
+        return small;
     }
 
     /** Others wait behind a lock that is waited for, and behind one that a frozen process has. */
-    private void limitLocks(Connection connection, int millis) throws SQLException {
-        execute(connection, "SET LOCAL lock_timeout = " + millis);
-        execute(connection, "SET LOCAL idle_in_transaction_session_timeout = " + LONGEST_STANDSTILL_MILLIS);
+    private void limitLocks(Sql sql, int millis) throws SQLException {
+        sql.execute("SET LOCAL lock_timeout = " + millis);
+        sql.execute("SET LOCAL idle_in_transaction_session_timeout = " + LONGEST_STANDSTILL_MILLIS);
     }
 
     /**
@@ -189,16 +178,12 @@ final class Partitions {
      */
     private boolean drop(String partition) throws SQLException {
         try {
-            transactions.alone(connection -> {
-                Savepoint before = connection.setSavepoint();
-                drop(connection, partition);
-                connection.rollback(before);
-                try (PreparedStatement query = transactions.prepare(
-                        connection,
-                        "SELECT " + History.COLUMNS + " FROM " + partition + " ORDER BY published_at, position")) {
-                    archiver.archive(query);
-                }
-                drop(connection, partition);
+            transactions.alone(sql -> {
+                Savepoint before = sql.connection().setSavepoint();
+                drop(sql, partition);
+                sql.connection().rollback(before);
+                archiver.archive(sql, partition);
+                drop(sql, partition);
                 return true;
             });
         } catch (SQLException e) {
@@ -222,43 +207,21 @@ final class Partitions {
     }
 
     /** The lock on the parent comes first and is not waited for long: what the relay settles stands behind it. */
-    private void drop(Connection connection, String partition) throws SQLException {
-        limitLocks(connection, 50);
-        execute(connection, "LOCK TABLE outbox_published IN ACCESS EXCLUSIVE MODE");
-        execute(connection, "DROP TABLE " + partition);
-    }
-
-    private static OffsetDateTime now(Connection connection) throws SQLException {
-        try (Statement query = connection.createStatement();
-                ResultSet row = query.executeQuery("SELECT clock_timestamp()")) {
-            row.next();
-            return row.getObject(1, OffsetDateTime.class).withOffsetSameInstant(ZoneOffset.UTC);
-        }
+    private void drop(Sql sql, String partition) throws SQLException {
+        limitLocks(sql, 50);
+        sql.execute("LOCK TABLE outbox_published IN ACCESS EXCLUSIVE MODE");
+        sql.execute("DROP TABLE " + partition);
     }
 
     /** The partitions that were made here, in the scripts' names. */
-    private List<String> names(Connection connection) throws SQLException {
-        String prefix = transactions.names().prefix();
-        List<String> found = new ArrayList<>();
-        try (PreparedStatement query = connection.prepareStatement("SELECT c.relname FROM pg_inherits i"
-                + " JOIN pg_class c ON c.oid = i.inhrelid WHERE i.inhparent = to_regclass(?) ORDER BY c.relname")) {
-            query.setString(1, transactions.names().in("outbox_published"));
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    String name = row.getString(1);
-                    if (name.matches(Pattern.quote(prefix + OWN) + "(\\d{8}|\\d{10})")) {
-                        found.add("outbox_" + name.substring(prefix.length()));
-                    }
-                }
-            }
-        }
-        return found;
-    }
-
-    private void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(transactions.names().in(sql));
-        }
+    private List<String> partitions(Sql sql) throws SQLException {
+        String stem = names.value(STEM);
+        String query = "SELECT c.relname FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid"
+                + " WHERE i.inhparent = to_regclass('outbox_published') ORDER BY c.relname";
+        return sql.strings(query).stream()
+                .filter(name -> name.matches(Pattern.quote(stem) + "(\\d{8}|\\d{10})"))
+                .map(name -> STEM + name.substring(stem.length()))
+                .toList();
     }
 
     private String text(OffsetDateTime start) {

@@ -1,4 +1,4 @@
-package org.eeoutbox.jpa.store;
+package org.eeoutbox.jpa.db.postgresql;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The positions from which claims read. Below its bound a shard has no event and gets none, but perhaps the index
@@ -47,7 +48,7 @@ final class LowerBounds {
     private record Writers(String server, Set<String> transactions, long position, boolean renamed) {}
 
     /** A question that is about to be asked: who is writing? */
-    record Look(Object before, long highest, long at) {}
+    record Look(@Nullable Object before, long highest, long at) {}
 
     /**
      * How to read a shard, or how it can be read.
@@ -57,7 +58,7 @@ final class LowerBounds {
      * @param from the lowest position
      * @param complete up to where all events can be seen
      */
-    record Bound(ShardId shard, String server, long number, long from, long complete) {}
+    record Bound(ShardId shard, @Nullable String server, long number, long from, long complete) {}
 
     /** What a look for work is to look into below a bound: from one position to before another. */
     record Slice(Bound bound, long from, long to) {}
@@ -67,7 +68,7 @@ final class LowerBounds {
     private final Map<ShardId, Long> seenFrom = new HashMap<>();
     private long slice = LEAST_SLICE;
     private long shortestLook = Long.MAX_VALUE;
-    private Writers awaited;
+    private @Nullable Writers awaited;
     private long pause = LOOK_NANOS;
     private long nextLookAt;
     private long highest;
@@ -78,7 +79,7 @@ final class LowerBounds {
     }
 
     /** To be called before a claim: what to ask along with it; {@code null} if that was asked just now. */
-    synchronized Look look() {
+    synchronized @Nullable Look look() {
         long now = clock.getAsLong();
         if (awaited != null && now - nextLookAt < 0) {
             return null;

@@ -1,4 +1,4 @@
-package org.eeoutbox.jpa.store;
+package org.eeoutbox.jpa.db.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.eeoutbox.jpa.store.LowerBounds.Look;
-import org.eeoutbox.jpa.store.LowerBounds.Slice;
+import org.eeoutbox.jpa.db.postgresql.LowerBounds.Look;
+import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.Test;
 

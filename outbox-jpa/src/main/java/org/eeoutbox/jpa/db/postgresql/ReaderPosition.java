@@ -1,11 +1,11 @@
-package org.eeoutbox.jpa.retention;
+package org.eeoutbox.jpa.db.postgresql;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far the log is written and how far a reader has confirmed it, as one statement has seen it.
@@ -25,7 +25,7 @@ record ReaderPosition(
         long confirmed,
         long kept,
         long decoded,
-        String published,
+        @Nullable String published,
         String ended,
         long written,
         long highest,
@@ -40,7 +40,7 @@ record ReaderPosition(
                       LEFT JOIN pg_publication_rel r ON r.prpubid = p.oid AND r.prrelid = c.oid AND r.prqual IS NULL
                        AND r.prattrs IS NULL
                       LEFT JOIN pg_publication_namespace n ON n.pnpubid = p.oid AND n.pnnspid = c.relnamespace
-                     WHERE c.oid = to_regclass(?) AND p.pubinsert
+                     WHERE c.oid = to_regclass('outbox_event') AND p.pubinsert
                        AND (p.puballtables OR r.oid IS NOT NULL OR n.oid IS NOT NULL)),
                    CAST(pg_snapshot_xmin(pg_current_snapshot()) AS text),
                    CAST(pg_current_wal_insert_lsn() - '0/0' AS bigint),
@@ -50,29 +50,26 @@ record ReaderPosition(
               LEFT JOIN pg_replication_slots s ON s.slot_name = ? AND s.database = current_database()
               LEFT JOIN pg_stat_replication_slots t ON t.slot_name = s.slot_name""";
 
-    static ReaderPosition look(Connection connection, Schema schema, ReaderSettings reader) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(schema.text(SQL))) {
-            query.setString(1, reader.publication());
-            query.setString(2, schema.names().in("outbox_event"));
-            query.setString(3, reader.slot());
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                long confirmed = row.getLong(1);
-                return new ReaderPosition(
-                        row.wasNull() ? -1 : confirmed,
-                        row.getLong(2),
-                        row.getLong(3),
-                        row.getString(4),
-                        row.getString(5),
-                        row.getLong(6),
-                        row.getLong(7),
-                        row.getString(8));
-            }
-        }
+    static ReaderPosition look(Sql sql, ReaderSettings reader) throws SQLException {
+        return sql.first(ReaderPosition::of, SQL, reader.publication(), reader.slot())
+                .orElseThrow();
+    }
+
+    private static ReaderPosition of(ResultSet row) throws SQLException {
+        long confirmed = row.getLong(1);
+        return new ReaderPosition(
+                row.wasNull() ? -1 : confirmed,
+                row.getLong(2),
+                row.getLong(3),
+                row.getString(4),
+                row.getString(5),
+                row.getLong(6),
+                row.getLong(7),
+                row.getString(8));
     }
 
     /** Why the reader may have missed events that were committed since an earlier look; empty if it has not. */
-    Optional<String> gapSince(ReaderPosition earlier) {
+    Optional<String> gapSince(@Nullable ReaderPosition earlier) {
         if (confirmed < 0) {
             return Optional.of("the slot is gone or has lost its part of the log");
         }

@@ -1,0 +1,128 @@
+package org.eeoutbox.jpa.db.postgresql;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
+
+/** Reads each shard by its index and from its {@link LowerBounds lower bound}. */
+final class PostgreSqlClaimReader extends ClaimReader {
+
+    /** When the server was started, and when it lost its statistics, as after a crash of one of its processes. */
+    private static final String SERVER = "CONCAT(EXTRACT(epoch FROM pg_postmaster_start_time()), '/',"
+            + " EXTRACT(epoch FROM pg_stat_get_bgwriter_stat_reset_time()))";
+
+    /**
+     * A claim reads by its index whatever the statistics say, for they are old when a backlog has just come. And since
+     * there is nothing to choose, the plan is made once and kept: to make it takes longer than to read a few events. It is
+     * not to be compiled either, as plans are that seem to cost much.
+     */
+    static final String BY_INDEX = Stream.of(
+                    "plan_cache_mode', 'force_generic_plan",
+                    "enable_seqscan', 'off",
+                    "enable_bitmapscan', 'off",
+                    "enable_sort', 'off",
+                    "jit', 'off")
+            .map(setting -> "set_config('" + setting + "', true), ")
+            .collect(Collectors.joining());
+
+    /** The server and its writers. An INSERT takes this lock before it draws a position, and keeps it when prepared. */
+    static final String WRITERS =
+            "(SELECT CONCAT(" + SERVER + ", ' ', string_agg(virtualtransaction, ' ')) FROM pg_locks"
+                    + " WHERE relation = CAST('outbox_event' AS regclass) AND mode = 'RowExclusiveLock') AS writers";
+
+    private static final String BELOW = HAS_EVENTS + " AND e.position >= b.seen AND e.position < b.until)";
+    private static final String PENDING = "SELECT s.channel, s.shard, " + BELOW + SHARDS
+            + " LEFT JOIN unnest(CAST(? AS varchar[]), CAST(? AS integer[]), CAST(? AS bigint[]), CAST(? AS varchar[]),"
+            + " CAST(? AS bigint[]), CAST(? AS bigint[]), CAST(? AS bigint[]))"
+            + " b (channel, shard, number, server, position, seen, until)"
+            + " ON b.channel = s.channel AND b.shard = s.shard AND b.number = s.blocked AND b.server = " + SERVER
+            + " WHERE s.channel = ANY(?) AND " + ACTIVE + " AND (" + HAS_EVENTS
+            + " AND e.position >= COALESCE(b.position, 0)) OR " + BELOW + " OR " + HAS_DUE + ")";
+
+    private final LowerBounds bounds = new LowerBounds(System::nanoTime);
+
+    @Override
+    public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
+        List<Slice> slices = bounds.slices();
+        Set<ShardId> below = new HashSet<>();
+        long begin = System.nanoTime();
+        List<ShardId> pending = sql.list(
+                row -> {
+                    ShardId shard = new ShardId(row.getString(1), row.getInt(2));
+                    if (row.getBoolean(3)) {
+                        below.add(shard);
+                    }
+                    return shard;
+                },
+                PENDING,
+                array(sql, "varchar", slices, slice -> slice.bound().shard().channel()),
+                array(sql, "integer", slices, slice -> slice.bound().shard().shard()),
+                array(sql, "bigint", slices, slice -> slice.bound().number()),
+                array(sql, "varchar", slices, slice -> slice.bound().server()),
+                array(sql, "bigint", slices, slice -> slice.bound().from()),
+                array(sql, "bigint", slices, Slice::from),
+                array(sql, "bigint", slices, Slice::to),
+                array(sql, "varchar", channels, channel -> channel));
+        bounds.seen(slices, below, System.nanoTime() - begin);
+        return pending;
+    }
+
+    /** The commit does not wait for the disk: after a crash, the events settled last are just published again. */
+    @Override
+    public Optional<Lock> lock(Sql sql, ShardId shard, Duration maxHold) throws SQLException {
+        LowerBounds.Look look = bounds.look();
+        String query = "SELECT s.blocked, " + HAS_DUE + ", " + BY_INDEX + idleLimit(maxHold)
+                + ", set_config('synchronous_commit', 'off', true)" + (look == null ? "" : ", " + WRITERS)
+                + ACTIVE_SHARD + " FOR UPDATE OF s SKIP LOCKED";
+        Sql.Mapper<Lock> mapper = row -> {
+            if (look != null) {
+                bounds.looked(look, row.getString("writers"));
+            }
+            return new Lock(shard, row.getLong(1), row.getBoolean(2));
+        };
+        return sql.first(mapper, query, shard.channel(), shard.shard());
+    }
+
+    @Override
+    public <T extends Claimed> Page<T> events(Sql sql, Lock lock, int rows, long bytes, Sql.Mapper<T> mapper)
+            throws SQLException {
+        ShardId shard = lock.shard();
+        LowerBounds.Bound bound = bounds.of(shard, lock.version());
+        List<T> found =
+                sql.list(mapper, query(Source.EVENTS), shard.channel(), shard.shard(), bound.from(), rows, bytes);
+        long first = found.isEmpty() ? 0 : found.get(0).event().position();
+        long last = found.isEmpty() ? 0 : found.get(found.size() - 1).event().position();
+        bounds.read(bound, first, last);
+        return new Page<>(found, found.size() == rows);
+    }
+
+    @Override
+    public void reset() {
+        bounds.forget();
+    }
+
+    /** Sets the transaction's idle timeout. A client may also freeze while it receives rows; only Linux detects that. */
+    static String idleLimit(Duration timeout) {
+        String millis = "', '" + timeout.toMillis() + "', true)";
+        return "CONCAT(set_config('idle_in_transaction_session_timeout" + millis
+                + ", CASE WHEN version() LIKE '%linux%' THEN set_config('tcp_user_timeout" + millis + " END)";
+    }
+
+    static <T> Object array(Sql sql, String type, Collection<T> items, Function<T, @Nullable Object> value)
+            throws SQLException {
+        return sql.connection().createArrayOf(type, items.stream().map(value).toArray());
+    }
+}

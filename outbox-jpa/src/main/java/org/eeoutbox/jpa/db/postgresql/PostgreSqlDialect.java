@@ -1,0 +1,205 @@
+package org.eeoutbox.jpa.db.postgresql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.RelayDialect;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Names;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.eeoutbox.jpa.schema.Mutex;
+import org.eeoutbox.spi.ShardId;
+
+/** PostgreSQL. Transaction settings are part of select lists, so they cost no round trip. */
+public final class PostgreSqlDialect implements Dialect {
+
+    private static final String TODAY = "CAST(statement_timestamp() AT TIME ZONE 'UTC' AS date)";
+
+    /** Names no conflict target and returns no column, so the INSERT privilege is enough. */
+    private static final String RECEIVE =
+            "INSERT INTO outbox_inbox (consumer, event_id) VALUES (?, ?) ON CONFLICT DO NOTHING RETURNING 1";
+
+    private static final String RECEIVE_AND_ADVANCE = "WITH fresh AS (" + RECEIVE + ") "
+            + upsertSequence("SELECT CAST(? AS varchar), CAST(? AS varchar), CAST(? AS varchar), CAST(? AS varchar),"
+                    + " CAST(? AS bigint), " + TODAY + " FROM fresh");
+
+    @Override
+    public Release minimum() {
+        return new Release("PostgreSQL", 15, 0);
+    }
+
+    /** CURRENT_TIMESTAMP is the start of the transaction here, and no index can serve clock_timestamp(). */
+    @Override
+    public String text(Names names, String sql) {
+        return names.in(sql.replace("CURRENT_TIMESTAMP", "statement_timestamp()"));
+    }
+
+    @Override
+    public List<Counter> advanceCounters(CallerSql sql, List<Counter> increments) {
+        return Counter.of(sql.query(upsertCounters(increments.size()), Counter.parameters(increments)));
+    }
+
+    /** The insert draws its position after the counter's row has arrived, hence under its lock. */
+    @Override
+    public void insertCounted(CallerSql sql, Counter increment, String insert, String values, List<Object> parameters) {
+        List<Object> all = new ArrayList<>(List.of(Counter.parameters(List.of(increment))));
+        all.addAll(parameters);
+        String select = " SELECT " + values + ", counter.last_sequence FROM counter";
+        sql.update("WITH counter AS (" + upsertCounters(1) + ") " + insert + select, all.toArray());
+    }
+
+    private static String upsertCounters(int rows) {
+        return "INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") VALUES " + Sql.repeat("(?,?,?,?)", rows)
+                + " ON CONFLICT (channel, aggregatetype, aggregateid)"
+                + " DO UPDATE SET last_sequence = a.last_sequence + EXCLUDED.last_sequence RETURNING "
+                + Counter.COLUMNS;
+    }
+
+    /** Above READ COMMITTED nobody may write to a row that has changed since the transaction's first read. */
+    @Override
+    public Optional<String> advice(Connection connection) throws SQLException {
+        if (connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
+            return Optional.empty();
+        }
+        return Optional.of("The application's connections run at REPEATABLE READ or SERIALIZABLE: of transactions that"
+                + " fire for one aggregate at the same time all but one are rolled back (SQLState 40001). Set the pool's"
+                + " isolation level to READ COMMITTED, or try such transactions again.");
+    }
+
+    @Override
+    public boolean receive(CallerSql sql, String consumer, String eventId) {
+        return !sql.query(RECEIVE, consumer, eventId).isEmpty();
+    }
+
+    @Override
+    public OptionalLong advance(CallerSql sql, SequenceKey key, long sequence) {
+        return sql.number(upsertSequence("VALUES (?, ?, ?, ?, ?, " + TODAY + ")"), key.parameters(sequence));
+    }
+
+    @Override
+    public Receipt receiveAndAdvance(CallerSql sql, String eventId, SequenceKey key, long sequence) {
+        Object[] parameters = {key.consumer(), eventId, key.consumer(), key.source(), key.type(), key.id(), sequence};
+        List<Object[]> rows = sql.query(RECEIVE_AND_ADVANCE, parameters);
+        return new Receipt(!rows.isEmpty(), CallerSql.firstNumber(rows));
+    }
+
+    private static String upsertSequence(String rows) {
+        return "INSERT INTO outbox_inbox_sequence AS s"
+                + " (consumer, source, aggregatetype, aggregateid, last_sequence, seen_on) " + rows
+                + " ON CONFLICT (consumer, source, aggregatetype, aggregateid) DO UPDATE"
+                + " SET sequence_before = s.last_sequence,"
+                + " last_sequence = GREATEST(s.last_sequence, EXCLUDED.last_sequence), seen_on = EXCLUDED.seen_on"
+                + " RETURNING sequence_before";
+    }
+
+    @Override
+    public ClaimReader newClaimReader() {
+        return new PostgreSqlClaimReader();
+    }
+
+    @Override
+    public boolean lock(Sql sql, Duration idleTimeout, String row, Object... parameters) throws SQLException {
+        return sql.exists(
+                "SELECT " + PostgreSqlClaimReader.idleLimit(idleTimeout) + " FROM " + row + " FOR UPDATE", parameters);
+    }
+
+    @Override
+    public void prepareSettlement(Sql sql, Duration idleTimeout) throws SQLException {
+        sql.exists("SELECT " + PostgreSqlClaimReader.BY_INDEX + PostgreSqlClaimReader.idleLimit(idleTimeout));
+    }
+
+    @Override
+    public void makeDurable(Sql sql) throws SQLException {
+        sql.execute("SET LOCAL synchronous_commit TO DEFAULT");
+    }
+
+    @Override
+    public Where byIds(Sql sql, List<OutboxEvent> events) throws SQLException {
+        return Where.of("id = ANY(?)", PostgreSqlClaimReader.array(sql, "uuid", events, OutboxEvent::id));
+    }
+
+    /** The range keeps the planners of PostgreSQL 15 and 16 from scanning the whole shard. */
+    @Override
+    public Where inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {
+        LongSummaryStatistics range =
+                events.stream().mapToLong(OutboxEvent::position).summaryStatistics();
+        Object positions = PostgreSqlClaimReader.array(sql, "bigint", events, OutboxEvent::position);
+        String condition = "channel = ? AND shard = ? AND position = ANY(?) AND position BETWEEN ? AND ?";
+        return Where.of(condition, shard.channel(), shard.shard(), positions, range.getMin(), range.getMax());
+    }
+
+    /** The statement still sees the rows that it deletes. Returning them whole would copy them once more. */
+    @Override
+    public int moveToHistory(Sql sql, String table, String columns, Where where) throws SQLException {
+        return sql.update(
+                "WITH moved AS (DELETE FROM " + table + where.text() + " RETURNING ctid AS place) "
+                        + RelayDialect.intoHistory(columns) + table
+                        + " WHERE ctid = ANY(ARRAY(SELECT place FROM moved))",
+                where.parameters());
+    }
+
+    @Override
+    public boolean movesAtomically() {
+        return true;
+    }
+
+    @Override
+    public boolean tryLock(Sql sql, Mutex mutex, Duration idleTimeout, Duration lockTimeout) throws SQLException {
+        return sql.exists("SELECT " + PostgreSqlClaimReader.idleLimit(idleTimeout) + ", set_config('lock_timeout', '"
+                + lockTimeout.toMillis() + "', true) FROM " + mutex.row() + " FOR UPDATE SKIP LOCKED");
+    }
+
+    /** A locked row is in use, so it is no longer old. */
+    @Override
+    public int forgetSequences(Sql sql, long days, int limit) throws SQLException {
+        String old = "SELECT ctid FROM outbox_inbox_sequence WHERE seen_on < " + TODAY + " - CAST(? AS integer)"
+                + limit(limit) + " FOR UPDATE SKIP LOCKED";
+        return sql.update("DELETE FROM outbox_inbox_sequence WHERE ctid = ANY(ARRAY(" + old + "))", days);
+    }
+
+    @Override
+    public HistoryTables history(Runner runner, Names names, Duration retention, Archiver archiver) {
+        return new Partitions(runner, names, retention, archiver);
+    }
+
+    @Override
+    public Optional<ReaderProgress> readerProgress(
+            Runner runner, String slot, String publication, boolean history, LongSupplier nanoClock) {
+        return Optional.of(new SlotProgress(this, runner, new ReaderSettings(slot, publication), history, nanoClock));
+    }
+
+    @Override
+    public boolean exists(Connection connection, Names names, String relation) throws SQLException {
+        return Sql.verbatim(connection).exists("SELECT 1 WHERE to_regclass(?) IS NOT NULL", names.in(relation));
+    }
+
+    /** The first schema on the search path that has the table, which need not be the current one. */
+    @Override
+    public String schemaOf(Connection connection, String table) throws SQLException {
+        String query = "SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+                + " WHERE c.oid = to_regclass(quote_ident(?))";
+        return Sql.verbatim(connection).strings(query, table).get(0);
+    }
+
+    @Override
+    public String place(Names names) {
+        return "CONCAT(current_database(), ' ', tableoid)";
+    }
+
+    /** PostgreSQL rejects a schema on the names of constraints and indexes. */
+    @Override
+    public String definition(Names names, String sql) {
+        return names.inDefinition(sql, '"');
+    }
+}

@@ -1,0 +1,67 @@
+package org.eeoutbox.jpa.dialect;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+
+/** What capture does in the application's transaction. */
+public interface CaptureDialect {
+
+    /** A row of outbox_aggregate, or an amount to add to one. */
+    record Counter(String channel, String type, String id, long value) {
+
+        public static final String COLUMNS = "channel, aggregatetype, aggregateid, last_sequence";
+
+        /** Four parameters for each counter, in the order of {@link #COLUMNS}. */
+        public static Object[] parameters(List<Counter> counters) {
+            return counters.stream()
+                    .flatMap(c -> Stream.<Object>of(c.channel, c.type, c.id, c.value))
+                    .toArray();
+        }
+
+        public static List<Counter> of(List<Object[]> rows) {
+            return rows.stream()
+                    .map(r -> new Counter((String) r[0], (String) r[1], (String) r[2], ((Number) r[3]).longValue()))
+                    .toList();
+        }
+    }
+
+    /**
+     * Adds to counters, creating the missing ones. Locks them in the given order until the transaction ends.
+     *
+     * @return the new values, in any order
+     */
+    List<Counter> advanceCounters(CallerSql sql, List<Counter> increments);
+
+    /**
+     * Advances one counter and inserts one event: the most frequent case, which some databases do in one round trip.
+     *
+     * @param insert the statement up to its column list, which ends with the sequence
+     * @param values expressions for the other columns
+     */
+    default void insertCounted(
+            CallerSql sql, Counter increment, String insert, String values, List<Object> parameters) {
+        List<Object> all = new ArrayList<>(parameters);
+        all.add(advanceCounters(sql, List.of(increment)).get(0).value());
+        sql.update(insert + " VALUES (" + values + ", ?)", all.toArray());
+    }
+
+    /** Converts a text parameter to a UUID column's type. JPA providers disagree on how to bind anything but text. */
+    default String uuidParameter() {
+        return "CAST(? AS uuid)";
+    }
+
+    /** Converts a text parameter such as 2026-01-31T12:00:00Z to a time column's type. */
+    default String instantParameter() {
+        return "CAST(? AS timestamp with time zone)";
+    }
+
+    /** What to change in the set-up of the application's connections, if anything. */
+    default Optional<String> advice(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,83 @@
+package org.eeoutbox.jpa.dialect;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.spi.ShardId;
+
+/** How relays and operators claim, lock and settle events. The defaults are portable. */
+public interface RelayDialect {
+
+    /** A reader for one store; it may keep state between claims. */
+    default ClaimReader newClaimReader() {
+        return new ClaimReader();
+    }
+
+    /** Checks the isolation level of the relay's pool, unless the dialect sets it for each transaction. */
+    default void requireReadCommitted(Connection connection) throws SQLException {
+        if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_COMMITTED) {
+            throw new OutboxConfigurationException("The relay's connections have another isolation level than READ"
+                    + " COMMITTED. Set that of the pool, or give the relay a pool of its own"
+                    + " (outbox.relay.datasource).");
+        }
+    }
+
+    /**
+     * Waits for a row lock and returns whether the row exists.
+     *
+     * @param idleTimeout for a dialect that has not set it when the transaction began
+     * @param row a table and a WHERE clause
+     */
+    default boolean lock(Sql sql, Duration idleTimeout, String row, Object... parameters) throws SQLException {
+        return sql.exists("SELECT 1 FROM " + row + " FOR UPDATE", parameters);
+    }
+
+    /** Applies a claim's settings to a transaction that settles without a claim. */
+    default void prepareSettlement(Sql sql, Duration idleTimeout) throws SQLException {}
+
+    /** Makes the commit of a claim's transaction wait for the disk, if it would not otherwise. */
+    default void makeDurable(Sql sql) throws SQLException {}
+
+    /** Selects rows of an event table by id. */
+    default Where byIds(Sql sql, List<OutboxEvent> events) throws SQLException {
+        return Where.in("id", events.stream().map(OutboxEvent::id).toList());
+    }
+
+    /** Selects rows of one shard of outbox_event in the cheapest way. */
+    default Where inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {
+        return byIds(sql, events);
+    }
+
+    /** Deletes rows by their keys without waiting for locks on other rows. */
+    default int delete(Sql sql, String table, Where where) throws SQLException {
+        return sql.update("DELETE FROM " + table + where.text(), where.parameters());
+    }
+
+    /** Like {@link #delete}, for a range of the named index. */
+    default int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
+        return delete(sql, table, where);
+    }
+
+    /** Moves rows to outbox_published and returns their number; {@code columns} selects {@link EventColumns#ALL}. */
+    default int moveToHistory(Sql sql, String table, String columns, Where where) throws SQLException {
+        sql.update(intoHistory(columns) + table + where.text(), where.parameters());
+        return delete(sql, table, where);
+    }
+
+    /** Whether {@link #moveToHistory} is a single statement. If not, its caller must hold the shard's lock. */
+    default boolean movesAtomically() {
+        return false;
+    }
+
+    /** The insert into outbox_published, up to and including FROM. */
+    static String intoHistory(String columns) {
+        return "INSERT INTO outbox_published (" + EventColumns.ALL + ", published_at) SELECT " + columns
+                + ", CURRENT_TIMESTAMP FROM ";
+    }
+}

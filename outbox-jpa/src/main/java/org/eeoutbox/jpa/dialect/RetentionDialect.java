@@ -1,0 +1,62 @@
+package org.eeoutbox.jpa.dialect;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Names;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Mutex;
+
+/** How one database removes rows that are no longer needed. */
+public interface RetentionDialect {
+
+    /** Runs and commits short transactions. */
+    interface Runner {
+        <T> T run(LocalTransaction.Work<T> work) throws SQLException;
+
+        /** Runs on one node at a time; empty if another node is at work. */
+        <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException;
+    }
+
+    /** Hands all rows of a history table to the application's archives. */
+    interface Archiver {
+        void archive(Sql sql, String table) throws SQLException;
+    }
+
+    /** The storage behind outbox_published. */
+    interface HistoryTables {
+        /** Drops what can go as a whole, and returns the tables whose old rows must be deleted in batches. */
+        List<String> rotate() throws SQLException;
+    }
+
+    /** The progress of an external publisher. Not thread-safe. */
+    interface ReaderProgress {
+        /** Throws {@link OutboxConfigurationException} if the reader would miss events stored from now on. */
+        void requireReady(Sql sql, Names names) throws SQLException;
+
+        /** Removes the events that the reader has acked, and hands it those that have become due. */
+        void follow() throws SQLException;
+    }
+
+    /** Takes a mutex without waiting. Where it can, limits the transaction's idle time and its waits for locks. */
+    default boolean tryLock(Sql sql, Mutex mutex, Duration idleTimeout, Duration lockTimeout) throws SQLException {
+        return sql.exists("SELECT 1 FROM " + mutex.row() + " FOR UPDATE SKIP LOCKED");
+    }
+
+    /** Deletes up to {@code limit} rows of outbox_inbox_sequence last seen more than {@code days} days ago. */
+    int forgetSequences(Sql sql, long days, int limit) throws SQLException;
+
+    default HistoryTables history(Runner runner, Names names, Duration retention, Archiver archiver) {
+        return () -> List.of("outbox_published");
+    }
+
+    /** Empty if the database cannot report what an external reader has acked. */
+    default Optional<ReaderProgress> readerProgress(
+            Runner runner, String slot, String publication, boolean history, LongSupplier nanoClock) {
+        return Optional.empty();
+    }
+}

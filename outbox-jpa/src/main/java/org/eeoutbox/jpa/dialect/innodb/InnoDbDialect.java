@@ -1,0 +1,144 @@
+package org.eeoutbox.jpa.dialect.innodb;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Names;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What databases on InnoDB share. Times are datetime(6) in UTC and cross the driver as local times, because it would
+ * shift any other type between the zones of the JVM and the session.
+ */
+@NullMarked
+public abstract class InnoDbDialect implements Dialect {
+
+    private static final String DIVE_LIMIT = "eq_range_index_dive_limit";
+
+    /** The session variables, in seconds, that end an idle transaction. */
+    protected abstract List<String> idleTimeouts();
+
+    @Override
+    public String text(Names names, String sql) {
+        return definition(names, sql.replace("CURRENT_TIMESTAMP", "UTC_TIMESTAMP(6)"));
+    }
+
+    @Override
+    public String later() {
+        return "CURRENT_TIMESTAMP + INTERVAL (? * 1000) MICROSECOND";
+    }
+
+    @Override
+    public Object parameter(Object value) {
+        return value instanceof Instant time ? LocalDateTime.ofInstant(time, ZoneOffset.UTC) : value;
+    }
+
+    @Override
+    public @Nullable Instant instant(ResultSet row, int column) throws SQLException {
+        LocalDateTime utc = row.getObject(column, LocalDateTime.class);
+        return utc == null ? null : utc.toInstant(ZoneOffset.UTC);
+    }
+
+    @Override
+    public String instantParameter() {
+        return "CAST(TRIM(TRAILING 'Z' FROM ?) AS datetime(6))";
+    }
+
+    /**
+     * At REPEATABLE READ, the default, relays would block each other with gap locks and miss what a shard's last holder
+     * removed. Without index dives, a list of over 200 values is planned by statistics and may scan the whole table.
+     */
+    @Override
+    public void begin(Connection connection, Duration idleTimeout) throws SQLException {
+        long seconds = Math.max(1, idleTimeout.plusMillis(999).toSeconds());
+        set(connection, v -> "@outbox_" + v + " = @@" + v + ", " + v + " = " + (v.equals(DIVE_LIMIT) ? 0 : seconds));
+        Sql.verbatim(connection).execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+    }
+
+    @Override
+    public void end(Connection connection) throws SQLException {
+        set(connection, variable -> variable + " = @outbox_" + variable);
+    }
+
+    private void set(Connection connection, UnaryOperator<String> assignment) throws SQLException {
+        Stream<String> variables = Stream.concat(idleTimeouts().stream(), Stream.of(DIVE_LIMIT));
+        Sql.verbatim(connection).execute(variables.map(assignment).collect(Collectors.joining(", ", "SET ", "")));
+    }
+
+    /** Any level will do, because {@link #begin} sets it. */
+    @Override
+    public void requireReadCommitted(Connection connection) {}
+
+    @Override
+    public ClaimReader newClaimReader() {
+        return new InnoDbClaimReader();
+    }
+
+    @Override
+    public int delete(Sql sql, String table, Where where) throws SQLException {
+        return deleteRange(sql, table, "PRIMARY", where);
+    }
+
+    /** Without the hint, deleting most rows of a table scans all of them and waits for uncommitted ones. */
+    @Override
+    public int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
+        String delete = "DELETE t FROM " + table + " t FORCE INDEX (" + index + ")";
+        return sql.update(delete + where.text(), where.parameters());
+    }
+
+    /** IGNORE would also cut values that are too long, but lengths are checked before. */
+    @Override
+    public boolean receive(CallerSql sql, String consumer, String eventId) {
+        return sql.update("INSERT IGNORE INTO outbox_inbox (consumer, event_id) VALUES (?, ?)", consumer, eventId) > 0;
+    }
+
+    @Override
+    public int forgetSequences(Sql sql, long days, int limit) throws SQLException {
+        return sql.update(
+                "DELETE FROM outbox_inbox_sequence WHERE seen_on < UTC_DATE() - INTERVAL ? DAY" + limit(limit), days);
+    }
+
+    @Override
+    public boolean exists(Connection connection, Names names, String relation) throws SQLException {
+        String in = " WHERE table_schema = " + (names.schema() == null ? "DATABASE()" : "'" + names.schema() + "'");
+        Sql sql = Sql.verbatim(connection);
+        String name = names.value(relation);
+        return sql.exists("SELECT 1 FROM information_schema.tables" + in + " AND table_name = ?", name)
+                || sql.exists("SELECT 1 FROM information_schema.statistics" + in + " AND index_name = ?", name);
+    }
+
+    @Override
+    public String schemaOf(Connection connection, String table) throws SQLException {
+        return Sql.verbatim(connection).strings("SELECT DATABASE()").get(0);
+    }
+
+    /** With a named schema, the connection's current database does not matter. */
+    @Override
+    public String place(Names names) {
+        return names.schema() == null ? "DATABASE()" : "''";
+    }
+
+    @Override
+    public void createSchema(Sql sql, String schema) throws SQLException {
+        sql.execute("CREATE DATABASE `" + schema + '`');
+    }
+
+    @Override
+    public String definition(Names names, String sql) {
+        return names.inDefinition(sql, '`');
+    }
+}

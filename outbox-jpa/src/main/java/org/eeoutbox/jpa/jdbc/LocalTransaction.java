@@ -1,0 +1,93 @@
+package org.eeoutbox.jpa.jdbc;
+
+import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import javax.sql.DataSource;
+
+/** A local transaction on a pooled connection, which goes back to its pool as it came. Not thread-safe. */
+public final class LocalTransaction {
+
+    /** Work in a transaction; any exception rolls it back. */
+    public interface Work<T> {
+        T in(Sql sql) throws SQLException;
+    }
+
+    private final Sql sql;
+    private final Connection connection;
+    private int poolIsolation = Connection.TRANSACTION_READ_COMMITTED;
+
+    public LocalTransaction(Sql sql) {
+        this.sql = sql;
+        this.connection = sql.connection();
+    }
+
+    /** Runs and commits work at READ COMMITTED, so that a read after a lock sees what the lock's last holder wrote. */
+    public static <T> T run(DataSource pool, SqlContext context, Duration idleTimeout, Work<T> work)
+            throws SQLException {
+        try {
+            return new LocalTransaction(context.on(pool.getConnection())).run(idleTimeout, work);
+        } catch (UndeclaredThrowableException e) {
+            // Payara's pools wrap what a broken connection throws.
+            throw SqlErrors.cause(e).orElseThrow(() -> e);
+        }
+    }
+
+    private <T> T run(Duration idleTimeout, Work<T> work) throws SQLException {
+        T result;
+        try {
+            poolIsolation = connection.getTransactionIsolation();
+            if (poolIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            }
+            begin(idleTimeout);
+            result = work.in(sql);
+            connection.commit();
+        } catch (SQLException | RuntimeException | Error e) {
+            abandon(e);
+            throw e;
+        }
+        try (connection) {
+            restore();
+        } catch (SQLException | RuntimeException e) {
+            // The work is committed whatever becomes of the connection, and the caller must not repeat it.
+        }
+        return result;
+    }
+
+    /** Begins without asking for the isolation level, which costs a round trip. */
+    public void begin(Duration idleTimeout) throws SQLException {
+        sql.syntax().begin(connection, idleTimeout);
+        connection.setAutoCommit(false);
+    }
+
+    /** Commits or rolls back, and leaves the connection open. */
+    public void end(boolean commit) throws SQLException {
+        if (commit) {
+            connection.commit();
+        } else if (!connection.getAutoCommit()) {
+            connection.rollback();
+        }
+        restore();
+    }
+
+    /** Rolls back and closes the connection. Further failures are added to the reason, so that they do not hide it. */
+    public void abandon(Throwable reason) {
+        try (connection) {
+            end(false);
+        } catch (SQLException | RuntimeException e) {
+            if (!e.equals(reason)) {
+                reason.addSuppressed(e);
+            }
+        }
+    }
+
+    private void restore() throws SQLException {
+        connection.setAutoCommit(true);
+        sql.syntax().end(connection);
+        if (poolIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+            connection.setTransactionIsolation(poolIsolation);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package org.eeoutbox.jpa.jdbc;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes statements on one connection. No other class prepares statements or binds parameters.
+ *
+ * @param translation turns portable SQL into the text to prepare
+ * @param timeoutSeconds for each statement; 0 for none
+ */
+public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> translation, int timeoutSeconds) {
+
+    private static final Syntax STANDARD = new Syntax() {};
+
+    /** Maps the current row. */
+    public interface Mapper<T> {
+        T map(ResultSet row) throws SQLException;
+    }
+
+    /** Consumes the current row. */
+    public interface RowHandler {
+        void accept(ResultSet row) throws SQLException;
+    }
+
+    /** An executor that sends statements as they are. */
+    public static Sql verbatim(Connection connection) {
+        return new Sql(connection, STANDARD, UnaryOperator.identity(), 0);
+    }
+
+    /** Joins copies of a placeholder, or of a row of them, with commas. */
+    public static String repeat(String item, int times) {
+        return String.join(",", Collections.nCopies(times, item));
+    }
+
+    public Sql withTimeout(int seconds) {
+        return new Sql(connection, syntax, translation, seconds);
+    }
+
+    public int update(String text, @Nullable Object... parameters) throws SQLException {
+        try (PreparedStatement statement = prepare(text)) {
+            return bind(statement, parameters).executeUpdate();
+        }
+    }
+
+    /** Runs DDL or a session command without preparing it. */
+    public void execute(String text) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(translation.apply(text));
+        }
+    }
+
+    public <T> List<T> list(Mapper<T> mapper, String text, Object... parameters) throws SQLException {
+        List<T> results = new ArrayList<>();
+        forEach(row -> results.add(mapper.map(row)), text, parameters);
+        return results;
+    }
+
+    public <T> Optional<T> first(Mapper<T> mapper, String text, Object... parameters) throws SQLException {
+        return list(mapper, text, parameters).stream().findFirst();
+    }
+
+    public List<String> strings(String text, Object... parameters) throws SQLException {
+        return list(row -> row.getString(1), text, parameters);
+    }
+
+    /** Whether a query returns a row. */
+    public boolean exists(String text, Object... parameters) throws SQLException {
+        return !list(row -> true, text, parameters).isEmpty();
+    }
+
+    public void forEach(RowHandler handler, String text, Object... parameters) throws SQLException {
+        try (PreparedStatement query = prepare(text)) {
+            read(bind(query, parameters), handler);
+        }
+    }
+
+    /** Like {@link #forEach}, for results that may not fit in memory. The handler must not use this connection. */
+    public void stream(RowHandler handler, String text, Object... parameters) throws SQLException {
+        try (PreparedStatement query = prepare(text)) {
+            syntax.stream(query);
+            read(bind(query, parameters), handler);
+        }
+    }
+
+    /** The time by the database's clock. */
+    public Instant now() throws SQLException {
+        return first(row -> requireNonNull(instant(row, 1)), "SELECT CURRENT_TIMESTAMP")
+                .orElseThrow();
+    }
+
+    public @Nullable Instant instant(ResultSet row, int column) throws SQLException {
+        return syntax.instant(row, column);
+    }
+
+    private PreparedStatement prepare(String text) throws SQLException {
+        return connection.prepareStatement(translation.apply(text));
+    }
+
+    private PreparedStatement bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
+        if (timeoutSeconds > 0) {
+            statement.setQueryTimeout(timeoutSeconds);
+        }
+        for (int i = 0; i < parameters.length; i++) {
+            Object value = parameters[i];
+            if (value instanceof Array array) {
+                statement.setArray(i + 1, array);
+            } else {
+                statement.setObject(i + 1, value == null ? null : syntax.parameter(value));
+            }
+        }
+        return statement;
+    }
+
+    private static void read(PreparedStatement query, RowHandler handler) throws SQLException {
+        try (ResultSet row = query.executeQuery()) {
+            while (row.next()) {
+                handler.accept(row);
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package org.eeoutbox.jpa.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** What it takes to run portable SQL on one database. The defaults suit most databases. */
+public interface Syntax {
+
+    /** Translates a portable statement, in which CURRENT_TIMESTAMP means the time of the statement. */
+    default String text(Names names, String sql) {
+        return names.in(sql);
+    }
+
+    /** An expression for the current time plus one parameter in milliseconds, which may be negative. */
+    default String later() {
+        return "CURRENT_TIMESTAMP + CAST(? AS bigint) * INTERVAL '0.001' SECOND";
+    }
+
+    /** The clause that limits a query to its first rows. */
+    default String limit(int rows) {
+        return " LIMIT " + rows;
+    }
+
+    /** Converts a value, notably an Instant or a UUID, to what the driver binds. */
+    default Object parameter(Object value) {
+        return value instanceof Instant time ? time.atOffset(ZoneOffset.UTC) : value;
+    }
+
+    /** Reads a time column. */
+    default @Nullable Instant instant(ResultSet row, int column) throws SQLException {
+        Timestamp time = row.getTimestamp(column);
+        return time == null ? null : time.toInstant();
+    }
+
+    /** Reads a UUID column. Avoids {@code getObject(column, UUID.class)}, which Payara's pool calls by reflection. */
+    default UUID uuid(ResultSet row, int column) throws SQLException {
+        Object value = row.getObject(column);
+        return value instanceof UUID id ? id : UUID.fromString(value.toString());
+    }
+
+    /** Keeps the driver from loading the whole result into memory. */
+    default void stream(Statement query) throws SQLException {
+        query.setFetchSize(100);
+    }
+
+    /** Applies session settings before a local transaction, which the server should end if it idles too long. */
+    default void begin(Connection connection, Duration idleTimeout) throws SQLException {}
+
+    /** Undoes {@link #begin} after the transaction. */
+    default void end(Connection connection) throws SQLException {}
+}

@@ -1,0 +1,43 @@
+package org.eeoutbox.jpa.operations;
+
+import java.sql.SQLException;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Transitions;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.NullMarked;
+
+/** One transaction of an operator: its statements, locks and state transitions. */
+@NullMarked
+record Session(Sql sql, Dialect dialect) {
+
+    /** Longer than a relay may hold a shard. */
+    private static final int LOCK_TIMEOUT_SECONDS = 30;
+
+    /** The caller holds the shard's lock. */
+    Transitions transitions(ShardId shard) {
+        return new Transitions(sql, dialect, shard);
+    }
+
+    /** Keeps relays and other operators away from a shard until the transaction ends. */
+    void lock(ShardId shard) throws SQLException {
+        if (!new Transitions(sql.withTimeout(LOCK_TIMEOUT_SECONDS), dialect, shard).lock()) {
+            throw new OutboxStoreException("The channel '" + shard.channel() + "' has no shard " + shard.shard()
+                    + " in outbox_shard, so no relay has ever served it. Start one with this channel.");
+        }
+    }
+
+    /** Keeps other operators, but not relays, away from a channel until the transaction ends. */
+    void lockAgainstOperators(String channel) throws SQLException {
+        String row = "outbox_channel WHERE channel = ?";
+        dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, channel);
+    }
+
+    /** When a due event will be sent, for a message. */
+    String soon(String channel) throws SQLException {
+        return sql.exists("SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel)
+                ? "once the channel '" + channel + "' is resumed"
+                : "now";
+    }
+}

@@ -1,0 +1,279 @@
+package org.eeoutbox.jpa.store;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.BlockedAggregates.Key;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Moves the events of one shard between the states pending, waiting, quarantined and published, for relays and operators
+ * alike. Belongs to one transaction, which must hold the shard's lock for everything but publishing pending events.
+ */
+@NullMarked
+public final class Transitions {
+
+    /** How long a transaction outside a claim may idle while it holds locks. */
+    public static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final String PENDING = "outbox_event";
+    private static final String WAITING = "outbox_waiting";
+    private static final String QUARANTINE = "outbox_quarantine";
+    private static final String ALL = EventColumns.ALL;
+    private static final String INTO_WAITING =
+            "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error) SELECT ";
+    private static final int MAX_ERROR = 2_000;
+    private static final int MAX_KIND = 100;
+
+    /** Any number of events may be parked, and one statement for all could exceed the driver's read timeout. */
+    private static final int UNPARK_BATCH = 1_000;
+
+    private final Sql sql;
+    private final Dialect dialect;
+    private final ShardId shard;
+    private final BlockedTable blocked;
+
+    public Transitions(Sql sql, Dialect dialect, ShardId shard) {
+        this.sql = sql;
+        this.dialect = dialect;
+        this.shard = shard;
+        this.blocked = new BlockedTable(sql, shard);
+    }
+
+    /** Waits for the shard's lock; {@code false} if there is no such shard. */
+    public boolean lock() throws SQLException {
+        return dialect.lock(
+                sql, IDLE_TIMEOUT, "outbox_shard WHERE channel = ? AND shard = ?", shard.channel(), shard.shard());
+    }
+
+    /** Whether settling an outcome needs the shard's lock. */
+    static boolean needsLock(Outcome outcome) {
+        return !outcome.failed().isEmpty()
+                || outcome.published().stream()
+                        .map(Row.class::cast)
+                        .anyMatch(row -> row.isWaiting() || row.afterLeftOut());
+    }
+
+    /**
+     * Settles an outcome and returns how many of its published events were still there. Parks the events of blocked
+     * aggregates first, because publishing may unblock them at once.
+     */
+    int settle(Outcome outcome, List<OutboxEvent> parked, boolean history) throws SQLException {
+        if (!parked.isEmpty()) {
+            Where where = dialect.inShard(sql, shard, parked);
+            String values = ALL + ", '" + Waiting.BLOCKED + "', NULL, 0, NULL, NULL";
+            sql.update(INTO_WAITING + values + " FROM outbox_event" + where.text(), where.parameters());
+            dialect.delete(sql, PENDING, where);
+        }
+        int found = publish(outcome.published(), history);
+        for (Failed failed : outcome.failed()) {
+            fail(failed);
+        }
+        return found;
+    }
+
+    private int publish(Collection<Claimed> acked, boolean history) throws SQLException {
+        List<OutboxEvent> pending = new ArrayList<>();
+        List<OutboxEvent> waiting = new ArrayList<>();
+        int found = 0;
+        for (Claimed claimed : acked) {
+            Row row = (Row) claimed;
+            if (row.afterLeftOut()) {
+                found += remove(table(row), columns(row), List.of(row.event()), history);
+                blocked.forgetSkippedBefore(row);
+            } else if (row.isWaiting()) {
+                waiting.add(row.event());
+                if (row.isOrdered() && blocked.unblock(row)) {
+                    unpark(row.aggregate());
+                }
+            } else {
+                pending.add(row.event());
+            }
+        }
+        return found + remove(WAITING, ALL, waiting, history) + remove(PENDING, ALL, pending, history);
+    }
+
+    private int remove(String table, String columns, List<OutboxEvent> events, boolean history) throws SQLException {
+        if (events.isEmpty()) {
+            return 0;
+        }
+        Where where = table.equals(PENDING) ? dialect.inShard(sql, shard, events) : dialect.byIds(sql, events);
+        return history ? dialect.moveToHistory(sql, table, columns, where) : dialect.delete(sql, table, where);
+    }
+
+    /** Schedules a retry of an event or quarantines it, and blocks its aggregate. */
+    private void fail(Failed failed) throws SQLException {
+        Row row = (Row) failed.claimed();
+        if (row.isOrdered() && blocked.isHeldByAnother(row)) {
+            return;
+        }
+        if (moveFailed(failed, row) && row.isOrdered() && !blocked.hasSkippedLater(row)) {
+            boolean held = failed.retryAfter().isPresent() || failed.hold();
+            blocked.block(row, held);
+            if (!held) {
+                // Its successors are published now. If a crash undid the skip, the event would follow them.
+                dialect.makeDurable(sql);
+                unpark(row.aggregate());
+            }
+        }
+    }
+
+    private boolean moveFailed(Failed failed, Row row) throws SQLException {
+        UUID id = row.event().id();
+        int attempts = row.attempts() + (failed.counts() ? 1 : 0);
+        String kind = Texts.storable(failed.kind(), MAX_KIND);
+        String error = Texts.storable(failed.error(), MAX_ERROR);
+        if (failed.retryAfter().isEmpty()) {
+            return quarantine(table(row), id, columns(row) + ", ?, ?, ?", attempts, kind, error);
+        }
+        long delay = failed.retryAfter().get().toMillis();
+        String reason = row.isReplay() ? Waiting.REPLAY : Waiting.RETRY;
+        if (row.isWaiting()) {
+            String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
+                    + ", attempts = ?, error_kind = ?, error = ? WHERE id = ?";
+            return sql.update(update, reason, delay, attempts, kind, error, id) > 0;
+        }
+        String insert = INTO_WAITING + columns(row) + ", ?, " + dialect.later() + ", ?, ?, ?";
+        return move(PENDING, id, insert, "", reason, delay, attempts, kind, error);
+    }
+
+    /** A replayed copy of the event may be in quarantine already. */
+    private boolean quarantine(String from, UUID id, String values, Object... parameters) throws SQLException {
+        String insert = "INSERT INTO outbox_quarantine (" + ALL
+                + ", attempts, error_kind, error, quarantined_at) SELECT " + values + ", CURRENT_TIMESTAMP";
+        return move(from, id, insert, notIn(QUARANTINE), parameters);
+    }
+
+    /** Copies one event, if it meets a condition, and deletes the original. Returns whether it was there. */
+    private boolean move(String from, UUID id, String insert, String and, Object... values) throws SQLException {
+        Object[] parameters = Stream.concat(Stream.of(values), Stream.of(id)).toArray();
+        int copied = sql.update(insert + " FROM " + from + " e WHERE id = ?" + and, parameters);
+        return copied + dialect.delete(sql, from, Where.of("id = ?", id)) > 0;
+    }
+
+    /** Parked events keep their positions, so they come before whatever was captured since. */
+    private int unpark(Key key) throws SQLException {
+        String parked = "channel = ? AND aggregatetype = ? AND aggregateid = ? AND reason = '" + Waiting.BLOCKED
+                + "' AND position > ?";
+        String next = "SELECT position FROM outbox_waiting WHERE " + parked + " ORDER BY position"
+                + dialect.limit(UNPARK_BATCH);
+        String insert = "INSERT INTO outbox_event (" + ALL + ") SELECT " + ALL + " FROM outbox_waiting";
+        int freed = 0;
+        long from = 0;
+        while (true) {
+            List<Long> positions = sql.list(row -> row.getLong(1), next, shard.channel(), key.type(), key.id(), from);
+            if (positions.isEmpty()) {
+                return freed;
+            }
+            long to = positions.get(positions.size() - 1);
+            Where batch = Where.of(parked + " AND position <= ?", shard.channel(), key.type(), key.id(), from, to);
+            freed += sql.update(insert + batch.text(), batch.parameters());
+            dialect.deleteRange(sql, WAITING, "outbox_waiting_aggregate", batch);
+            from = to;
+        }
+    }
+
+    /**
+     * Takes a pending event from the relays as if it had failed, provided that it is the first of its aggregate.
+     *
+     * @param retryAfter when to retry it; empty to quarantine it
+     */
+    public void withdraw(UUID id, Optional<Duration> retryAfter) throws SQLException {
+        BlockedAggregates blocks = BlockedAggregates.read(0, sql, shard);
+        String query = "SELECT " + ALL + ", " + ClaimReader.Source.EVENTS.extra() + " FROM outbox_event WHERE id = ?"
+                + " AND channel IN (SELECT channel FROM outbox_channel WHERE " + Publisher.RELAY.condition() + ")";
+        Row row = sql.first(found -> EventTable.read(dialect, found, shard, blocks), query, id)
+                .orElse(null);
+        if (row != null && !row.isHeld() && !(row.isOrdered() && hasPredecessor(row.aggregate(), row.event()))) {
+            fail(new Failed(row, false, "withdrawn", "An operator took it from the relay.", retryAfter, true));
+        }
+    }
+
+    /** Uses the claim's index, since an index by aggregate would slow down every event. */
+    private boolean hasPredecessor(Key key, OutboxEvent event) throws SQLException {
+        String query = "SELECT 1 FROM outbox_event WHERE channel = ? AND shard = ? AND position < ?"
+                + " AND aggregatetype = ? AND aggregateid = ? AND sequence IS NOT NULL" + dialect.limit(1);
+        return sql.exists(query, shard.channel(), shard.shard(), event.position(), key.type(), key.id());
+    }
+
+    /** Makes a quarantined event due now, for one of the reasons in {@link Waiting}. */
+    public void requeue(UUID id, String reason) throws SQLException {
+        move(QUARANTINE, id, INTO_WAITING + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error", "", reason);
+    }
+
+    /** Makes a waiting event due, also for transactions that began earlier; {@code false} if it was due already. */
+    public boolean makeDue(UUID id) throws SQLException {
+        String update = "UPDATE outbox_waiting SET available_at = LEAST(occurred_at, CURRENT_TIMESTAMP) WHERE id = ?"
+                + " AND (available_at IS NULL OR available_at > CURRENT_TIMESTAMP)";
+        return sql.update(update, id) > 0;
+    }
+
+    /** Deletes a quarantined or waiting event. */
+    public void discard(UUID id, EventState state) throws SQLException {
+        dialect.delete(sql, state == EventState.QUARANTINED ? QUARANTINE : WAITING, Where.of("id = ?", id));
+    }
+
+    /**
+     * Lets an aggregate continue without the event that blocks it, which is quarantined if it was waiting.
+     *
+     * @return how many events were parked behind it
+     */
+    public int skip(AggregateKey aggregate, UUID id) throws SQLException {
+        String failure = ", attempts, COALESCE(error_kind, 'skipped'), COALESCE(error, ?)";
+        quarantine(WAITING, id, ALL + failure, "An operator skipped it before it was tried.");
+        Key key = new Key(aggregate.type(), aggregate.id());
+        blocked.markSkipped(key);
+        return unpark(key);
+    }
+
+    /**
+     * Schedules one copy of each given event published from {@code first} to {@code last}, unless it is in another state
+     * too. Needs no shard lock. Returns the number of copies.
+     */
+    public static int replay(Sql sql, List<UUID> ids, Instant first, Instant last, Instant due) throws SQLException {
+        // COALESCE gives the parameter a type.
+        String insert = INTO_WAITING + EventColumns.OF_E + ", '" + Waiting.REPLAY
+                + "', COALESCE(?, e.published_at), 0, NULL, NULL"
+                + " FROM outbox_published e WHERE e.published_at >= ? AND e.published_at <= ?" + notIn(PENDING)
+                + notIn(WAITING) + notIn(QUARANTINE)
+                + " AND NOT EXISTS (SELECT 1 FROM outbox_published d WHERE d.id = e.id AND d.published_at >= ?"
+                + " AND d.published_at < e.published_at) AND e.id IN (" + Sql.repeat("?", ids.size()) + ")";
+        Stream<Object> parameters = Stream.concat(Stream.of(due, first, last, first), ids.stream());
+        return sql.update(insert, parameters.toArray());
+    }
+
+    private static String notIn(String table) {
+        return " AND NOT EXISTS (SELECT 1 FROM " + table + " o WHERE o.id = e.id)";
+    }
+
+    private static String table(Row row) {
+        return row.isWaiting() ? WAITING : PENDING;
+    }
+
+    /** The columns of a row, with the predecessor that the event was sent with: a replay must name the same one. */
+    private static String columns(Row row) {
+        OptionalLong previous = row.event().previousSequence();
+        return row.afterLeftOut() ? ALL.replace("previous_sequence", Long.toString(previous.orElseThrow())) : ALL;
+    }
+}

@@ -1,0 +1,128 @@
+package org.eeoutbox.jpa.wiring;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.retention.ReadEvents;
+import org.eeoutbox.jpa.retention.Retention;
+import org.eeoutbox.jpa.store.JdbcBacklog;
+import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.Backlog;
+import org.eeoutbox.spi.ExternalReader;
+import org.eeoutbox.spi.Housekeeping;
+import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.PublishedArchive;
+import org.jspecify.annotations.NullMarked;
+
+/** Exposes store, operations and retention as CDI beans, and checks the tables when the application starts. */
+@NullMarked
+@ApplicationScoped
+public class StoreBeans {
+
+    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+
+    @Produces
+    @Singleton
+    static Schema schema(StoreSettings config) {
+        return new Schema(dataSource("jta-data-source", config.dataSource()), config.schema(), config.tables());
+    }
+
+    @Produces
+    @Singleton
+    static OutboxStore store(StoreSettings config, Schema schema) {
+        return new JdbcOutboxStore(
+                relaySource(config),
+                schema,
+                config.shards(),
+                !config.retention().published().isZero());
+    }
+
+    @Produces
+    @Singleton
+    static Backlog backlog(StoreSettings config, Schema schema) {
+        return new JdbcBacklog(relaySource(config), schema, config.shards());
+    }
+
+    @Produces
+    @Singleton
+    static OperationsDatabase operations(StoreSettings config, Schema schema) {
+        return new OperationsDatabase(relaySource(config), schema);
+    }
+
+    @Produces
+    @Singleton
+    static Housekeeping retention(StoreSettings config, Schema schema, @Any Instance<PublishedArchive> archives) {
+        return new Retention(relaySource(config), schema, config.retention(), archives, System::nanoTime);
+    }
+
+    /** Asked for only where an external reader publishes. */
+    @Produces
+    @Singleton
+    static ExternalReader externalReader(StoreSettings config, Schema schema) {
+        return new ReadEvents(
+                relaySource(config),
+                schema,
+                new ReadEvents.Tables(
+                        config.channels(), config.shards(), config.retention().published()),
+                config.reader().orElseThrow(),
+                System::nanoTime);
+    }
+
+    private static DataSource relaySource(StoreSettings config) {
+        return ownRelaySource().orElseGet(() -> dataSource("jta-data-source", config.dataSource()));
+    }
+
+    private static Optional<DataSource> ownRelaySource() {
+        Config config = ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class));
+        String key = "outbox.relay.datasource";
+        return config.getOptionalValue(key, String.class).map(name -> dataSource(key, name));
+    }
+
+    private static DataSource dataSource(String origin, String name) {
+        try {
+            return InitialContext.doLookup(name);
+        } catch (NamingException | ClassCastException e) {
+            throw new OutboxConfigurationException(
+                    "There is no data source '" + name + "', which " + origin + " names. Create it in the server.", e);
+        }
+    }
+
+    /** Tables that do not fit fail the start. An unavailable database is checked again at the first event. */
+    void start(
+            @Observes Startup startup,
+            StoreSettings config,
+            Schema schema,
+            Instance<ExternalReader> reader,
+            @Any Instance<PublishedArchive> archives) {
+        if (config.retention().published().isZero() && !archives.isUnsatisfied()) {
+            throw new OutboxConfigurationException("There is a bean of type " + PublishedArchive.class.getName()
+                    + ", and 'outbox.retention' is PT0S, so that it would never get an event. Give events some time in the"
+                    + " history, such as PT1H, or remove the bean.");
+        }
+        try {
+            schema.requireShards(config.channels(), config.shards(), relaySource(config));
+            if (config.reader().isPresent()) {
+                reader.get().open();
+            }
+            ownRelaySource().ifPresent(schema::requireSame);
+            schema.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
+        } catch (OutboxStoreException e) {
+            LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will look again.", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package org.eeoutbox.jpa.wiring;
+
+import java.util.Optional;
+import java.util.Set;
+import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.jspecify.annotations.NullMarked;
+
+/** What the store's beans need of the deployment; {@code dataSource} is the JNDI name from the persistence unit. */
+@NullMarked
+public record StoreSettings(
+        String dataSource,
+        Set<String> channels,
+        int shards,
+        Schema.Mode schema,
+        RetentionPeriods retention,
+        TableNames tables,
+        Optional<ReaderSettings> reader) {}

@@ -1,0 +1,47 @@
+package org.eeoutbox.jpa;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.sql.PreparedStatement;
+import org.eeoutbox.jpa.jdbc.Sql;
+
+@AnalyzeClasses(packages = "org.eeoutbox.jpa", importOptions = DoNotIncludeTests.class)
+class ArchitectureTest {
+
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles =
+            slices().matching("org.eeoutbox.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule sharedCodeKnowsNoDatabase = noClasses()
+            .that()
+            .resideOutsideOfPackages("..jpa.db..", "..innodb")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("..jpa.db..", "..innodb");
+
+    @ArchTest
+    static final ArchRule theInnoDbBaseKnowsNoDatabase = noClasses()
+            .that()
+            .resideInAPackage("..innodb")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..jpa.db..");
+
+    @ArchTest
+    static final ArchRule databasesDoNotKnowEachOther =
+            slices().matching("..jpa.db.(*)..").should().notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule onlyTheExecutorPreparesStatements = noClasses()
+            .that()
+            .doNotBelongToAnyOf(Sql.class)
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(PreparedStatement.class);
+}
