@@ -12,7 +12,11 @@ import javax.sql.DataSource;
 import org.apache.kafka.common.TopicPartition;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.MariaDb;
+import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.Postgres;
 
@@ -34,7 +38,7 @@ final class Cluster implements AutoCloseable {
     private final boolean chained;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<Node> nodes = new ArrayList<>();
-    private Postgres database;
+    private DatabaseServer database;
     private KafkaBroker broker;
 
     /**
@@ -52,11 +56,8 @@ final class Cluster implements AutoCloseable {
         this.chained = chained;
     }
 
-    void start() throws SQLException {
-        database = opened(Postgres.builder()
-                .dataDirectory(directory.resolve("postgresql"))
-                .config("wal_level", "logical")
-                .start());
+    void start(DatabaseProduct product) throws SQLException {
+        database = opened(startDatabase(product));
         new Schema(dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
         new Tables(dataSource()).create();
         KafkaBroker.Builder builder = KafkaBroker.builder()
@@ -80,6 +81,19 @@ final class Cluster implements AutoCloseable {
         nodes.forEach(Node::awaitReady);
     }
 
+    private DatabaseServer startDatabase(DatabaseProduct product) {
+        Path data = directory.resolve(product.id());
+        return switch (product) {
+            case POSTGRESQL ->
+                Postgres.builder()
+                        .dataDirectory(data)
+                        .config("wal_level", "logical")
+                        .start();
+            case MARIADB -> MariaDb.startIn(data);
+            case MYSQL -> MySql.startIn(data);
+        };
+    }
+
     boolean isChained() {
         return chained;
     }
@@ -88,7 +102,7 @@ final class Cluster implements AutoCloseable {
         return database.dataSource();
     }
 
-    Postgres database() {
+    DatabaseServer database() {
         return database;
     }
 

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.eeoutbox.lab.DatabaseProduct;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,6 +47,9 @@ public final class Faults implements Callable<Integer> {
             description = "How the relays learn of new events: polling, cdc.")
     private String relay;
 
+    @Option(names = "--db", defaultValue = "postgresql", description = "The database: postgresql, mariadb, mysql.")
+    private String db;
+
     @Option(names = "--plan", description = "Print the plans and run nothing.")
     private boolean plan;
 
@@ -82,16 +86,30 @@ public final class Faults implements Callable<Integer> {
         if (!relay.equals("polling") && !relay.equals("cdc")) {
             throw new ParameterException(spec.commandLine(), "--relay takes polling or cdc, not '" + relay + "'");
         }
+        DatabaseProduct database = database();
         if (plan) {
             for (int i = 0; i < runs; i++) {
                 System.out.println(Plan.of(seed + i, nodes));
             }
             return 0;
         }
-        return carryOut() ? 0 : 1;
+        return carryOut(database) ? 0 : 1;
     }
 
-    private boolean carryOut() throws SQLException, InterruptedException, IOException {
+    private DatabaseProduct database() {
+        DatabaseProduct database;
+        try {
+            database = DatabaseProduct.parse("--db", db);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+        if (database != DatabaseProduct.POSTGRESQL && (soak != null || relay.equals("cdc"))) {
+            throw new ParameterException(spec.commandLine(), "--relay cdc and --soak need PostgreSQL: leave --db out");
+        }
+        return database;
+    }
+
+    private boolean carryOut(DatabaseProduct database) throws SQLException, InterruptedException, IOException {
         Files.createDirectories(directory);
         Cluster cluster = new Cluster(
                 directory,
@@ -101,7 +119,7 @@ public final class Faults implements Callable<Integer> {
         // The one place that stops everything: at the end, at Ctrl-C and at SIGTERM alike.
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-cluster"));
         System.err.println("Logs: " + directory);
-        cluster.start();
+        cluster.start(database);
         try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(directory.resolve("faults.log")), true);
                 TopicReader reader = new TopicReader(cluster.broker().bootstrapServers(), Cluster.partitions())) {
             return soak == null ? runs(cluster, reader, log) : soak(cluster, reader);

@@ -8,13 +8,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
-import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Ports;
-import org.eeoutbox.lab.Postgres;
 
 /** One server with the application, and its ways to the database and the broker. Used by one thread at a time. */
 final class Node implements AutoCloseable {
@@ -25,6 +25,7 @@ final class Node implements AutoCloseable {
     private final int number;
     private final Path directory;
     private final int port = Ports.choose(0);
+    private final DatabaseProduct product;
     private final JdbcResource resource;
     private final Proxy database;
     private final Proxy broker;
@@ -34,22 +35,34 @@ final class Node implements AutoCloseable {
     private boolean killed;
     private PayaraMicro server;
 
-    Node(int number, Path directory, Application application, Postgres postgres, Proxy database, Proxy broker) {
+    Node(
+            int number,
+            Path directory,
+            Application application,
+            DatabaseServer databaseServer,
+            Proxy database,
+            Proxy broker) {
         this.number = number;
         this.directory = directory;
         this.application = application;
         this.database = database;
         this.broker = broker;
-        // Without a time-out of the driver a thread waits for ever on a connection that is half open.
-        this.resource = JdbcResource.of("jdbc/ledger", postgres)
-                .with("URL", url())
-                .with("socketTimeout", "10")
-                .with("connectTimeout", "5")
-                .validating();
+        this.product = databaseServer.product();
+        this.resource =
+                throughProxy(JdbcResource.of("jdbc/ledger", databaseServer)).validating();
+    }
+
+    /** Without a timeout of the driver a thread waits for ever on a connection that is half open. */
+    private JdbcResource throughProxy(JdbcResource direct) {
+        return switch (product) {
+            case POSTGRESQL ->
+                direct.with("URL", url()).with("socketTimeout", "10").with("connectTimeout", "5");
+            case MARIADB, MYSQL -> direct.with("URL", url() + "?socketTimeout=10000&connectTimeout=5000");
+        };
     }
 
     private String url() {
-        return "jdbc:postgresql://127.0.0.1:" + database.port() + "/postgres";
+        return product.jdbcUrl(database.port());
     }
 
     /** Starts the process and returns at once. */
@@ -60,11 +73,10 @@ final class Node implements AutoCloseable {
                 .directory(directory)
                 .port(port)
                 .jvmArgument("-Xmx300m")
-                .jvmArgument("-XX:+UseSerialGC")
-                .jvmArgument("-XX:TieredStopAtLevel=1")
+                .quickStart()
                 .systemProperty("kafka.bootstrap.servers", "127.0.0.1:" + broker.port())
                 .systemProperty("faults.chain", Boolean.toString(chained))
-                .library(Classpath.jar("org.postgresql.Driver"))
+                .library(product.driverJar())
                 .jdbcResource(resource);
         application
                 .adapter()

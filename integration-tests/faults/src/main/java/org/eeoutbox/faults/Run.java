@@ -35,6 +35,7 @@ final class Run {
     private final Path directory;
     private final Load load;
     private final Tables tables;
+    private final Sessions sessions;
 
     /**
      * What clients do.
@@ -64,6 +65,7 @@ final class Run {
         this.directory = directory;
         this.load = load;
         this.tables = new Tables(cluster.dataSource());
+        this.sessions = new Sessions(cluster.database());
     }
 
     /**
@@ -158,7 +160,7 @@ final class Run {
                 return false;
             }
         }
-        return tables.openTransactions() == 0
+        return sessions.openTransactions() == 0
                 && tables.live(name) == 0
                 && tables.held(name) == 0
                 && (!cluster.isChained() || isConsumed(name));

@@ -16,7 +16,7 @@ final class Saboteur {
     private static final Duration SLOWNESS = Duration.ofMillis(150);
 
     private final Cluster cluster;
-    private final Tables tables;
+    private final Sessions sessions;
     private final Plan plan;
     private final Consumer<String> log;
     private final List<Thread> threads = new ArrayList<>();
@@ -25,7 +25,7 @@ final class Saboteur {
 
     Saboteur(Cluster cluster, Plan plan, Consumer<String> log) {
         this.cluster = cluster;
-        this.tables = new Tables(cluster.dataSource());
+        this.sessions = new Sessions(cluster.database());
         this.plan = plan;
         this.log = log;
     }
@@ -104,7 +104,7 @@ final class Saboteur {
                 cluster.broker().start();
             }
             case CRASH_DATABASE -> cluster.database().crash();
-            case TERMINATE_SESSIONS -> tables.terminateSessions();
+            case TERMINATE_SESSIONS -> sessions.terminateHalf();
             default -> disturb(fault);
         }
     }

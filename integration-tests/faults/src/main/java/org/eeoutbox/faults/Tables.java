@@ -1,5 +1,6 @@
 package org.eeoutbox.faults;
 
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,7 +23,7 @@ final class Tables {
             CREATE TABLE account (id varchar(100) PRIMARY KEY, last_number bigint NOT NULL);
             CREATE TABLE entry (id varchar(100) PRIMARY KEY, account varchar(100) NOT NULL, entry_number bigint NOT NULL);
             CREATE INDEX entry_account ON entry (account);
-            CREATE TABLE effect (id uuid PRIMARY KEY, event_key varchar(100) NOT NULL, account varchar(100) NOT NULL);
+            CREATE TABLE effect (id varchar(36) PRIMARY KEY, event_key varchar(100) NOT NULL, account varchar(100) NOT NULL);
             CREATE INDEX effect_account ON effect (account);
             """;
 
@@ -49,7 +50,9 @@ final class Tables {
     }
 
     void create() throws SQLException {
-        execute(BUSINESS);
+        for (String statement : BUSINESS.lines().toList()) {
+            execute(statement);
+        }
     }
 
     void open(List<String> accounts) throws SQLException {
@@ -80,11 +83,11 @@ final class Tables {
 
     List<GivenUp> givenUp(String run) throws SQLException {
         return list(
-                "SELECT id, channel, aggregatetype, aggregateid, substring(payload for 300), error_kind, error"
+                "SELECT id, channel, aggregatetype, aggregateid, substring(payload from 1 for 300), error_kind, error"
                         + " FROM outbox_quarantine WHERE aggregateid LIKE ? ORDER BY position",
                 run,
                 row -> new GivenUp(
-                        row.getObject(1, UUID.class),
+                        uuid(row, 1),
                         new AggregateKey(row.getString(2), row.getString(3), row.getString(4)),
                         Payloads.key(text(row.getBytes(5))),
                         row.getString(6) + ": " + row.getString(7)));
@@ -98,7 +101,7 @@ final class Tables {
                         + " AND action IN ('repair', 'discard', 'skip')"
                         + " AND (detail IS NULL OR detail NOT LIKE 'Nothing was done%') ORDER BY at",
                 run, row -> {
-                    GivenUp event = known.get(row.getObject(2, UUID.class));
+                    GivenUp event = known.get(uuid(row, 2));
                     return event == null || decisions.add(decision(row.getString(1), event));
                 });
         return decisions;
@@ -133,7 +136,7 @@ final class Tables {
         Map<String, String> leftOver = new HashMap<>();
         for (String table : LIVE) {
             list(
-                    "SELECT substring(payload for 300) FROM " + table + " WHERE aggregateid LIKE ?",
+                    "SELECT substring(payload from 1 for 300) FROM " + table + " WHERE aggregateid LIKE ?",
                     run,
                     row -> leftOver.put(Payloads.key(text(row.getBytes(1))), table));
         }
@@ -145,25 +148,15 @@ final class Tables {
         List<String> lines = new ArrayList<>();
         for (String table : List.of("outbox_event", "outbox_waiting", "outbox_quarantine", "outbox_blocked")) {
             lines.addAll(list(
-                    "SELECT (to_jsonb(t) - 'payload')::text FROM " + table + " t WHERE aggregateid LIKE ?",
+                    "SELECT * FROM " + table + " WHERE aggregateid LIKE ?",
                     run,
-                    row -> table + " " + row.getString(1)));
+                    row -> table + " " + withoutPayload(row)));
         }
         lines.addAll(list(
-                "SELECT to_jsonb(a)::text FROM outbox_audit a WHERE aggregateid LIKE ? ORDER BY at",
+                "SELECT * FROM outbox_audit WHERE aggregateid LIKE ? ORDER BY at",
                 run,
-                row -> "outbox_audit " + row.getString(1)));
+                row -> "outbox_audit " + withoutPayload(row)));
         return lines;
-    }
-
-    /** How many sessions other than this one are within a transaction. */
-    int openTransactions() throws SQLException {
-        return list(
-                        "SELECT COUNT(*) FROM pg_stat_activity WHERE backend_type = 'client backend'"
-                                + " AND xact_start IS NOT NULL AND pid <> pg_backend_pid() AND ? IS NOT NULL",
-                        "",
-                        row -> row.getInt(1))
-                .get(0);
     }
 
     /** How many events may leave and have not left. */
@@ -207,11 +200,24 @@ final class Tables {
                 + " name, hour, hour + interval '1 hour'); END IF; END $$");
     }
 
-    /** Ends every second session of others. */
-    void terminateSessions() throws SQLException {
-        execute("SELECT pg_terminate_backend(pid) FROM (SELECT pid, row_number() OVER (ORDER BY pid) AS n"
-                + " FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()) s"
-                + " WHERE n % 2 = 0");
+    /** MySQL has no type for UUIDs and holds them as 16 bytes. */
+    private static UUID uuid(ResultSet row, int column) throws SQLException {
+        if (row.getObject(column) instanceof byte[] bytes) {
+            ByteBuffer halves = ByteBuffer.wrap(bytes);
+            return new UUID(halves.getLong(), halves.getLong());
+        }
+        return UUID.fromString(row.getString(column));
+    }
+
+    private static Map<String, Object> withoutPayload(ResultSet row) throws SQLException {
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            String column = row.getMetaData().getColumnLabel(i);
+            if (!column.equals("payload")) {
+                values.put(column, row.getObject(i) instanceof byte[] ? uuid(row, i) : row.getString(i));
+            }
+        }
+        return values;
     }
 
     private static String text(byte[] payload) {

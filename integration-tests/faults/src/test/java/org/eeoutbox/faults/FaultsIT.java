@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.eeoutbox.lab.DatabaseProduct;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,7 +44,7 @@ class FaultsIT {
     static void start() throws Exception {
         polling = Application.polling(Path.of(System.getProperty("outbox.faults.war")));
         cluster = new Cluster(directory, polling, NODES, true);
-        cluster.start();
+        cluster.start(DatabaseProduct.POSTGRESQL);
         reader = new TopicReader(cluster.broker().bootstrapServers(), Cluster.partitions());
     }
 

@@ -3,9 +3,11 @@ package org.eeoutbox.faults.app;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Table;
 
 /** The business row beside an event. */
 @Entity
+@Table(name = "entry")
 public class Entry {
 
     @Id
