@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 /** One run of a Java program in a process of its own, tied to this JVM by its standard input. Not thread-safe. */
 public final class ChildJvm implements AutoCloseable {
 
+    /** JVM options that trade peak speed for a cheap start: for tests, never for measurements. */
+    public static final List<String> QUICK_START = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
     private static final Duration STOP_GRACE = Duration.ofSeconds(25);
 
     private final Process process;

@@ -7,15 +7,17 @@ import org.jspecify.annotations.NullMarked;
 /** The database servers of the lab, and their JDBC drivers. */
 @NullMarked
 public enum DatabaseProduct {
-    POSTGRESQL("org.postgresql.ds.PGSimpleDataSource", "postgres"),
-    MARIADB("org.mariadb.jdbc.MariaDbDataSource", "test"),
-    MYSQL("com.mysql.cj.jdbc.MysqlDataSource", "test");
+    POSTGRESQL("org.postgresql.ds.PGSimpleDataSource", "org.postgresql.xa.PGXADataSource", "postgres"),
+    MARIADB("org.mariadb.jdbc.MariaDbDataSource", "org.mariadb.jdbc.MariaDbDataSource", "test"),
+    MYSQL("com.mysql.cj.jdbc.MysqlDataSource", "com.mysql.cj.jdbc.MysqlXADataSource", "test");
 
     private final String dataSourceClass;
+    private final String xaDataSourceClass;
     private final String database;
 
-    DatabaseProduct(String dataSourceClass, String database) {
+    DatabaseProduct(String dataSourceClass, String xaDataSourceClass, String database) {
         this.dataSourceClass = dataSourceClass;
+        this.xaDataSourceClass = xaDataSourceClass;
         this.database = database;
     }
 
@@ -47,6 +49,11 @@ public enum DatabaseProduct {
     /** The name of the driver's {@link javax.sql.DataSource}. */
     public String dataSourceClass() {
         return dataSourceClass;
+    }
+
+    /** The name of the driver's {@link javax.sql.XADataSource}. */
+    public String xaDataSourceClass() {
+        return xaDataSourceClass;
     }
 
     /** The driver's jar. */

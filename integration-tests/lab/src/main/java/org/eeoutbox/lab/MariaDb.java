@@ -18,6 +18,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 public final class MariaDb implements DatabaseServer {
 
     private final Mysqld server;
+    private boolean started;
 
     private MariaDb(Mysqld server) {
         this.server = server;
@@ -35,17 +36,28 @@ public final class MariaDb implements DatabaseServer {
 
     /** Like {@link #start}, and keeps the data and the log in the directory unless that is {@code null}. */
     public static MariaDb startIn(Path directory) {
-        Mysqld server = new Mysqld(DatabaseProduct.MARIADB, directory);
+        MariaDb mariaDb = new MariaDb(new Mysqld(DatabaseProduct.MARIADB, directory));
+        mariaDb.ensureStarted();
+        return mariaDb;
+    }
+
+    /** A server that has its address already, and runs only after {@link #ensureStarted()}. */
+    public static MariaDb onDemand() {
+        return new MariaDb(new Mysqld(DatabaseProduct.MARIADB, null));
+    }
+
+    /** Starts the server unless it has been started; blocks until it accepts connections. */
+    public synchronized void ensureStarted() {
+        if (started) {
+            return;
+        }
         DBConfiguration binaries = Binaries.unpack(server.directory().resolve("base"));
         String base = "--basedir=" + binaries.getBaseDir();
         server.initialize(
                 binaries.getExecutable(Executable.InstallDB).toPath(), List.of(base, "--force", "--skip-name-resolve"));
-        MariaDb mariaDb = new MariaDb(server);
         server.start(
-                binaries.getExecutable(Executable.Server).toPath(),
-                List.of(base, "--skip-grant-tables"),
-                mariaDb.dataSource());
-        return mariaDb;
+                binaries.getExecutable(Executable.Server).toPath(), List.of(base, "--skip-grant-tables"), dataSource());
+        started = true;
     }
 
     @Override

@@ -87,6 +87,16 @@ public final class PayaraMicroBuilder {
     }
 
     /**
+     * Adds {@link ChildJvm#QUICK_START}.
+     *
+     * @return this
+     */
+    public PayaraMicroBuilder quickStart() {
+        jvmArguments.addAll(ChildJvm.QUICK_START);
+        return this;
+    }
+
+    /**
      * Sets a system property, which MicroProfile Config also reads.
      *
      * @param key its key

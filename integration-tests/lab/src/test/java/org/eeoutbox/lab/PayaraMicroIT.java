@@ -33,6 +33,7 @@ class PayaraMicroIT {
         List<String> progress = new ArrayList<>();
         try (Postgres postgres = Postgres.start();
                 PayaraMicro server = PayaraMicro.builder()
+                        .quickStart()
                         .deploy(war(directory), "/")
                         .library(Classpath.jar("org.postgresql.Driver"))
                         .jdbcResource(JdbcResource.of("jdbc/lab", postgres))

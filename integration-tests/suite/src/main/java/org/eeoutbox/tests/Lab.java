@@ -8,8 +8,12 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.ChildJvm;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.MariaDb;
+import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.Postgres;
 
 /** The databases and the broker of a test run, in the client JVM. Safe for use by several threads. */
@@ -21,38 +25,46 @@ public final class Lab implements AutoCloseable {
     private static volatile Lab running;
 
     private final Path directory;
-    private final Postgres postgres;
-    private final MariaDb mariaDb;
+    private final DatabaseServer database;
+    private final MariaDb mariaDb = MariaDb.onDemand();
     private final KafkaBroker kafka;
 
-    private Lab(Path directory, Postgres postgres, MariaDb mariaDb, KafkaBroker kafka) {
+    private Lab(Path directory, DatabaseServer database, KafkaBroker kafka) {
         this.directory = directory;
-        this.postgres = postgres;
-        this.mariaDb = mariaDb;
+        this.database = database;
         this.kafka = kafka;
     }
 
     static Lab start() {
         Path directory = temporaryFiles();
-        Postgres postgres = Postgres.builder()
-                .fsync(false)
-                .config("wal_level", "logical")
-                .config("track_commit_timestamp", "on")
-                .start();
-        MariaDb mariaDb = null;
+        DatabaseServer database = startDatabase();
         try {
-            mariaDb = MariaDb.start();
             KafkaBroker kafka = KafkaBroker.builder().start();
             System.setProperty(KAFKA, kafka.bootstrapServers());
-            running = new Lab(directory, postgres, mariaDb, kafka);
+            running = new Lab(directory, database, kafka);
             return running;
         } catch (RuntimeException e) {
-            if (mariaDb != null) {
-                mariaDb.close();
-            }
-            postgres.close();
+            database.close();
             throw e;
         }
+    }
+
+    private static DatabaseServer startDatabase() {
+        return switch (DatabaseProduct.parse(TestDatabase.PROPERTY, TestDatabase.id())) {
+            case POSTGRESQL ->
+                Postgres.builder()
+                        .fsync(false)
+                        .config("wal_level", "logical")
+                        .config("track_commit_timestamp", "on")
+                        .start();
+            case MARIADB -> MariaDb.start();
+            case MYSQL -> MySql.start("--innodb-flush-log-at-trx-commit=0", "--sync-binlog=0");
+        };
+    }
+
+    /** Starts the database behind {@link Server#mariaDb()}. Few tests need it, and not every platform has its binaries. */
+    public static void startMariaDb() {
+        running.mariaDb.ensureStarted();
     }
 
     /**
@@ -70,7 +82,7 @@ public final class Lab implements AutoCloseable {
      * @return a source of new connections
      */
     public static DataSource database() {
-        return running.postgres.dataSource();
+        return running.database.dataSource();
     }
 
     /**
@@ -79,7 +91,7 @@ public final class Lab implements AutoCloseable {
      * @return configuration keys and their values
      */
     public static Map<String, String> log() {
-        Postgres postgres = running.postgres;
+        Postgres postgres = running.postgres();
         return Map.of(
                 "outbox.cdc.url", postgres.jdbcUrl(),
                 "outbox.cdc.user", postgres.user(),
@@ -113,12 +125,25 @@ public final class Lab implements AutoCloseable {
      *
      * @return the database
      */
-    public Postgres postgres() {
-        return postgres;
+    public DatabaseServer databaseServer() {
+        return database;
     }
 
     /**
-     * The other database of this test run.
+     * The database of this test run, for what works on PostgreSQL alone.
+     *
+     * @return the database
+     */
+    public Postgres postgres() {
+        if (database instanceof Postgres postgres) {
+            return postgres;
+        }
+        throw new IllegalStateException(
+                "This test or server is set up for PostgreSQL only; run it without -D" + TestDatabase.PROPERTY);
+    }
+
+    /**
+     * The other database of this test run; it runs only after {@link #startMariaDb()}.
      *
      * @return the database
      */
@@ -136,7 +161,10 @@ public final class Lab implements AutoCloseable {
         return String.join(
                 " ",
                 "-Xmx768m",
-                "-XX:TieredStopAtLevel=1",
+                String.join(" ", ChildJvm.QUICK_START),
+                // Or loading a server's classes causes one full collection after another.
+                "-XX:MetaspaceSize=256m",
+                "-D" + TestDatabase.PROPERTY + "=" + TestDatabase.id(),
                 "-Duser.timezone=Europe/Berlin",
                 "-Dfile.encoding=ISO-8859-1",
                 "-Djava.io.tmpdir=" + directory,
@@ -147,7 +175,7 @@ public final class Lab implements AutoCloseable {
     public void close() {
         kafka.close();
         mariaDb.close();
-        postgres.close();
+        database.close();
         delete(directory);
     }
 

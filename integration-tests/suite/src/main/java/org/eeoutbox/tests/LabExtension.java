@@ -42,7 +42,9 @@ public final class LabExtension implements LoadableExtension {
          * @param event the end of all tests
          */
         public void stop(@Observes(precedence = -100) AfterSuite event) {
-            lab.close();
+            if (lab != null) {
+                lab.close();
+            }
         }
     }
 }

@@ -45,7 +45,7 @@ public final class TestWar {
      * @param name the name of the file
      */
     public TestWar(String name) {
-        archive = ShrinkWrap.create(WebArchive.class, name);
+        archive = ShrinkWrap.create(WebArchive.class, name).addClass(TestDatabase.class);
         Server server = Server.current();
         archive.setWebXML(new StringAsset(RESOURCES.formatted(
                 RESOURCE.formatted("outbox-test", server.dataSource()),

@@ -15,7 +15,8 @@
  *   <li><b>Database:</b> two data sources, {@code java:comp/env/jdbc/outbox-test} and, with one connection only,
  *       {@code java:comp/env/jdbc/outbox-single}; their names outside the application are those of
  *       {@link org.eeoutbox.tests.Server}. The database lives as long as the test run: a class makes the tables that it
- *       needs.
+ *       needs. {@code -Doutbox.tests.db=mariadb} or {@code mysql} replaces PostgreSQL on Payara and WildFly, for CaptureIT,
+ *       DeliveryIT, OrderIT and InboxIT; {@link org.eeoutbox.tests.TestDatabase} has the SQL that differs.
  *   <li><b>Broker:</b> its address is the system property {@code kafka.bootstrap.servers}, in the server as in the
  *       client; SmallRye's connector reads that key by itself.
  * </ul>

@@ -45,7 +45,7 @@ public final class Deployments implements AutoCloseable {
      */
     public static Deployments start(Map<String, WebArchive> applications, JdbcResource... resources) {
         Path directory = Lab.temporaryFiles();
-        PayaraMicroBuilder builder = PayaraMicro.builder().library(Classpath.jar("org.postgresql.Driver"));
+        PayaraMicroBuilder builder = PayaraMicro.builder().quickStart().library(Classpath.jar("org.postgresql.Driver"));
         for (JdbcResource resource : resources) {
             builder.jdbcResource(resource);
         }

@@ -12,7 +12,9 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "org.eeoutbox", importOptions = DoNotIncludeTests.class)
 class ModulesTest {
 
-    private static final String[] API = {"org.eeoutbox", "org.eeoutbox.spi..", "org.eeoutbox.operations", "org.eeoutbox.internal"};
+    private static final String[] API = {
+        "org.eeoutbox", "org.eeoutbox.spi..", "org.eeoutbox.operations", "org.eeoutbox.internal"
+    };
     private static final String JPA = "org.eeoutbox.jpa..";
     private static final String RELAY = "org.eeoutbox.relay..";
 
@@ -25,8 +27,8 @@ class ModulesTest {
             .resideInAnyPackage(
                     "org.eeoutbox",
                     "org.eeoutbox.spi..",
-"org.eeoutbox.internal",
-"org.jspecify.annotations",
+                    "org.eeoutbox.internal",
+                    "org.jspecify.annotations",
                     "org.eeoutbox.operations",
                     "java..",
                     "javax.crypto..",

@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
-import org.eeoutbox.lab.Classpath;
+import java.util.stream.Collectors;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.PayaraMicroJar;
 import org.eeoutbox.lab.Ports;
-import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 
@@ -68,21 +70,21 @@ public final class PayaraServer implements Server {
                         "--nohazelcast",
                         "--disablephonehome",
                         "--logToFile " + LOG,
-                        "--addlibs " + Classpath.jar("org.postgresql.Driver") + File.pathSeparator
-                                + Classpath.jar("org.mariadb.jdbc.Driver"),
-                        "--prebootcommandfile " + writeResources(lab.postgres(), lab.mariaDb())));
+                        "--addlibs " + drivers(),
+                        "--prebootcommandfile " + writeResources(lab.databaseServer(), lab.mariaDb())));
     }
 
-    private Path writeResources(Postgres postgres, MariaDb mariaDb) {
-        String commands = pool(postgres, dataSource(), "ds.PGSimpleDataSource", 32)
-                + pool(postgres, singleConnection(), "ds.PGSimpleDataSource", 1)
-                + pool(postgres, xa(), "xa.PGXADataSource", 16)
-                + pool(
-                        mariaDb(),
-                        "org.mariadb.jdbc.MariaDbDataSource",
-                        "DataSource",
-                        32,
-                        login(mariaDb.jdbcUrl(), mariaDb.user(), mariaDb.password()));
+    private static String drivers() {
+        return Arrays.stream(DatabaseProduct.values())
+                .map(product -> product.driverJar().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private Path writeResources(DatabaseServer database, MariaDb mariaDb) {
+        String commands = pool(database, dataSource(), 32)
+                + pool(database, singleConnection(), 1)
+                + pool(xa(), database.product().xaDataSourceClass(), "XADataSource", 16, login(database))
+                + pool(mariaDb, mariaDb(), 32);
         try {
             return Files.writeString(Lab.temporaryFiles().resolve("resources.txt"), commands);
         } catch (IOException e) {
@@ -90,18 +92,14 @@ public final class PayaraServer implements Server {
         }
     }
 
-    private static String pool(Postgres postgres, String jndiName, String driver, int size) {
-        return pool(
-                jndiName,
-                "org.postgresql." + driver,
-                driver.startsWith("xa") ? "XADataSource" : "DataSource",
-                size,
-                login(postgres.jdbcUrl(), postgres.user(), postgres.password()));
+    private static String pool(DatabaseServer server, String jndiName, int size) {
+        return pool(jndiName, server.product().dataSourceClass(), "DataSource", size, login(server));
     }
 
     /** In a property list a bare colon or equals sign separates. */
-    private static String login(String url, String user, String password) {
-        return "URL=" + url.replace(":", "\\:").replace("=", "\\=") + ":user=" + user + ":password=" + password;
+    private static String login(DatabaseServer server) {
+        return "URL=" + server.jdbcUrl().replace(":", "\\:").replace("=", "\\=") + ":user=" + server.user()
+                + ":password=" + server.password();
     }
 
     private static String pool(String jndiName, String dataSource, String type, int size, String properties) {

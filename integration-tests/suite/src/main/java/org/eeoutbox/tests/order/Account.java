@@ -2,10 +2,12 @@ package org.eeoutbox.tests.order;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 
 /** An aggregate as most applications have it. */
 @Entity
+@Table(name = "account")
 public class Account {
 
     @Id

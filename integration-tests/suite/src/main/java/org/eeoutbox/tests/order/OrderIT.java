@@ -24,6 +24,7 @@ import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.assertj.core.util.Throwables;
 import org.eeoutbox.tests.Server;
+import org.eeoutbox.tests.TestDatabase;
 import org.eeoutbox.tests.TestWar;
 import org.eeoutbox.tests.order.Bank.Shape;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -31,6 +32,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** The order of an aggregate's events is the order in which its transactions committed, whatever they do besides. */
 @ArquillianTest
@@ -59,8 +61,8 @@ class OrderIT {
     @BeforeEach
     void openAccounts() throws SQLException {
         execute("CREATE TABLE IF NOT EXISTS account (id varchar(40) PRIMARY KEY, balance bigint, version bigint)");
-        execute("CREATE TABLE IF NOT EXISTS booking (id uuid PRIMARY KEY, account varchar(40))");
-        execute("TRUNCATE account, booking, outbox_event, outbox_aggregate");
+        execute("CREATE TABLE IF NOT EXISTS booking (id varchar(36) PRIMARY KEY, account varchar(40))");
+        TestDatabase.empty(dataSource, "account", "booking", "outbox_event", "outbox_aggregate");
         for (int i = 0; i < ACCOUNTS; i++) {
             bank.open("account-" + i);
         }
@@ -87,10 +89,12 @@ class OrderIT {
         }
         writers.shutdown();
 
+        // Only PostgreSQL records when a row was committed; elsewhere sequences are compared with positions alone.
+        String commitOrder = TestDatabase.isPostgreSql() ? "pg_xact_commit_timestamp(xmin)" : "sequence";
         int stored = 0;
         for (int i = 0; i < ACCOUNTS; i++) {
             List<Long> sequences = longs("SELECT sequence FROM outbox_event WHERE aggregateid = 'account-" + i
-                    + "' ORDER BY pg_xact_commit_timestamp(xmin)");
+                    + "' ORDER BY " + commitOrder);
             assertThat(sequences).as("%s", shape).containsExactlyElementsOf(gapless(sequences.size()));
             assertThat(longs("SELECT sequence FROM outbox_event WHERE aggregateid = 'account-" + i
                             + "' ORDER BY position"))
@@ -136,6 +140,10 @@ class OrderIT {
     }
 
     @Test
+    @DisabledIfSystemProperty(
+            named = TestDatabase.PROPERTY,
+            matches = "mariadb|mysql",
+            disabledReason = "Reads PostgreSQL's WAL")
     void theLogOfTheDatabaseHoldsTheEventsOfATransactionInTheOrderOfFiring() throws SQLException {
         execute("CREATE PUBLICATION order_test FOR TABLE outbox_event");
         execute("SELECT pg_create_logical_replication_slot('order_test', 'pgoutput')");

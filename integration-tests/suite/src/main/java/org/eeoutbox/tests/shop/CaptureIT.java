@@ -8,11 +8,15 @@ import jakarta.inject.Inject;
 import jakarta.transaction.UserTransaction;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.sql.Blob;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +34,7 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.tests.Server;
+import org.eeoutbox.tests.TestDatabase;
 import org.eeoutbox.tests.TestWar;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -43,6 +48,10 @@ import org.junit.jupiter.api.Test;
  */
 @ArquillianTest
 class CaptureIT {
+
+    /** Both are 02:30 in the server's time zone. */
+    private static final List<Instant> REPEATED_HOUR =
+            List.of(Instant.parse("2026-10-25T00:30:00.123456Z"), Instant.parse("2026-10-25T01:30:00.123456Z"));
 
     @Inject
     Shop shop;
@@ -70,10 +79,7 @@ class CaptureIT {
     @BeforeEach
     void emptyTables() throws SQLException {
         Shops.createTable(dataSource);
-        try (Connection connection = dataSource.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("TRUNCATE purchase_order, outbox_event, outbox_aggregate");
-        }
+        TestDatabase.empty(dataSource, "purchase_order", "outbox_event", "outbox_aggregate");
     }
 
     record Row(
@@ -279,21 +285,39 @@ class CaptureIT {
                 .isNull();
     }
 
+    /** Capture writes two times, and the caller chooses only the one at which an event becomes available. */
     @Test
     void theTwoEqualHoursAtTheEndOfDaylightSavingAreStoredApart() throws Exception {
-        List<Instant> instants =
-                List.of(Instant.parse("2026-10-25T00:30:00.123456Z"), Instant.parse("2026-10-25T01:30:00.123456Z"));
-        OutboxMessage message = OutboxMessage.about("clock", "c")
-                .type("clock.struck")
-                .channel("orders")
-                .build();
+        assertThat(REPEATED_HOUR)
+                .map(instant -> LocalDateTime.ofInstant(instant, ZoneId.systemDefault()))
+                .containsOnly(LocalDateTime.parse("2026-10-25T02:30:00.123456"));
+        String before = TestDatabase.literal(Instant.now().truncatedTo(ChronoUnit.MICROS));
         transaction.begin();
-        for (Instant instant : instants) {
+        for (Instant instant : REPEATED_HOUR) {
+            outbox.append(clockStruck().unordered().availableAt(instant).build());
+        }
+        outbox.append(clockStruck().build());
+        transaction.commit();
+        String firedNow = "occurred_at BETWEEN " + before + " AND " + TestDatabase.literal(Instant.now());
+        for (Instant instant : REPEATED_HOUR) {
+            assertThat(value("SELECT COUNT(*) FROM outbox_waiting WHERE " + firedNow + " AND available_at = "
+                            + TestDatabase.literal(instant)))
+                    .isEqualTo(1L);
+        }
+        assertThat(value("SELECT COUNT(*) FROM outbox_event WHERE " + firedNow)).isEqualTo(1L);
+        TestDatabase.empty(dataSource, "outbox_waiting");
+    }
+
+    @Test
+    void aPersistedEventRowKeepsThoseHoursApartToo() throws Exception {
+        OutboxMessage message = clockStruck().build();
+        transaction.begin();
+        for (Instant instant : REPEATED_HOUR) {
             shop.persist(new EventRow(UUID.randomUUID(), message, null, 0, null, instant));
         }
         transaction.commit();
-        for (Instant instant : instants) {
-            assertThat(value("SELECT COUNT(*) FROM outbox_event WHERE occurred_at = '" + instant + "'"))
+        for (Instant instant : REPEATED_HOUR) {
+            assertThat(value("SELECT COUNT(*) FROM outbox_event WHERE occurred_at = " + TestDatabase.literal(instant)))
                     .isEqualTo(1L);
         }
     }
@@ -331,6 +355,10 @@ class CaptureIT {
         assertThat(onlyRow().payload()).contains("kept");
     }
 
+    private static OutboxMessage.Builder clockStruck() {
+        return OutboxMessage.about("clock", "c").type("clock.struck").channel("orders");
+    }
+
     private void refused(Object event, Class<?> kind, String says) throws Exception {
         transaction.begin();
         assertThatThrownBy(() -> shop.fireWithoutTransaction(event))
@@ -358,7 +386,7 @@ class CaptureIT {
             while (row.next()) {
                 byte[] payload = row.getBytes("payload");
                 rows.add(new Row(
-                        row.getString("id"),
+                        TestDatabase.uuid(row, "id").toString(),
                         row.getString("aggregateid"),
                         row.getString("type"),
                         row.getObject("sequence", Long.class),
@@ -387,7 +415,8 @@ class CaptureIT {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {
-            return row.next() ? row.getObject(1) : null;
+            Object value = row.next() ? row.getObject(1) : null;
+            return value instanceof Blob ? row.getBytes(1) : value;
         }
     }
 }

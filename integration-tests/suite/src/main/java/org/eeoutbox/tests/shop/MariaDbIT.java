@@ -29,6 +29,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -57,6 +58,7 @@ class MariaDbIT {
 
     @Deployment
     static WebArchive war() {
+        Lab.startMariaDb();
         return Shops.war("mariadb", Server.current().mariaDb()).build();
     }
 

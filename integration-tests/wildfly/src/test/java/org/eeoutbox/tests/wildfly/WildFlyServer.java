@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.ChildJvm;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Ports;
-import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 
@@ -57,7 +58,7 @@ public final class WildFlyServer implements Server {
     public Map<String, String> adapterProperties(Lab lab) {
         configureOnce();
         addAdapter();
-        Postgres postgres = lab.postgres();
+        DatabaseServer database = lab.databaseServer();
         int managementPort = Ports.choose(0);
         return Map.of(
                 "jbossHome",
@@ -72,9 +73,10 @@ public final class WildFlyServer implements Server {
                         "-Djboss.http.port=" + Ports.choose(0),
                         "-Djboss.https.port=" + Ports.choose(0),
                         "-Djboss.server.log.dir=" + home.getParent(),
-                        "-Doutbox.tests.jdbc-url=" + postgres.jdbcUrl(),
-                        "-Doutbox.tests.user=" + postgres.user(),
-                        "-Doutbox.tests.password=" + postgres.password(),
+                        "-Doutbox.tests.jdbc-url=" + database.jdbcUrl(),
+                        "-Doutbox.tests.xa-class=" + database.product().xaDataSourceClass(),
+                        "-Doutbox.tests.user=" + database.user(),
+                        "-Doutbox.tests.password=" + database.password(),
                         "-Doutbox.tests.mariadb-url=" + lab.mariaDb().jdbcUrl(),
                         "-Doutbox.tests.mariadb-user=" + lab.mariaDb().user(),
                         "-Doutbox.tests.mariadb-password=" + lab.mariaDb().password()));
@@ -117,7 +119,10 @@ public final class WildFlyServer implements Server {
     private static String script() throws IOException {
         try (InputStream in = WildFlyServer.class.getResourceAsStream("/outbox.cli")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .formatted(Classpath.jar("org.postgresql.Driver"), Classpath.jar("org.mariadb.jdbc.Driver"));
+                    .formatted(
+                            DatabaseProduct.POSTGRESQL.driverJar(),
+                            DatabaseProduct.MYSQL.driverJar(),
+                            DatabaseProduct.MARIADB.driverJar());
         }
     }
 
@@ -129,6 +134,7 @@ public final class WildFlyServer implements Server {
                 .redirectOutput(log.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("JBOSS_HOME", home.toString());
+        builder.environment().put("JAVA_OPTS", String.join(" ", ChildJvm.QUICK_START));
         Process process = builder.start();
         try {
             if (!process.waitFor(3, TimeUnit.MINUTES) || process.exitValue() != 0) {

@@ -1,0 +1,61 @@
+package org.eeoutbox.tests;
+
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+
+/** The SQL of tests that differs between databases. It is in every test WAR, and independent of the product's dialects. */
+@NullMarked
+public final class TestDatabase {
+
+    /** The system property that chooses the database: postgresql (the default), mariadb or mysql. */
+    public static final String PROPERTY = "outbox.tests.db";
+
+    private TestDatabase() {}
+
+    static String id() {
+        return System.getProperty(PROPERTY, "postgresql");
+    }
+
+    /** Whether this run is on PostgreSQL. */
+    public static boolean isPostgreSql() {
+        return id().equals("postgresql");
+    }
+
+    /** Removes all rows. */
+    public static void empty(DataSource source, String... tables) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            for (String table : tables) {
+                // On MySQL, TRUNCATE would start the positions again.
+                statement.execute((isPostgreSql() ? "TRUNCATE " : "DELETE FROM ") + table);
+            }
+        }
+    }
+
+    /** A literal to compare with an id column of the outbox. */
+    public static String literal(UUID id) {
+        return id().equals("mysql") ? "UUID_TO_BIN('" + id + "')" : "'" + id + "'";
+    }
+
+    /** A literal to compare with a time column of the outbox; MariaDB and MySQL hold UTC without a zone. */
+    public static String literal(Instant time) {
+        String text = "'" + time + "'";
+        return isPostgreSql() ? text : text.replace("Z", "");
+    }
+
+    /** Reads an id column of the outbox. */
+    public static UUID uuid(ResultSet row, String column) throws SQLException {
+        if (row.getObject(column) instanceof byte[] bytes) {
+            ByteBuffer halves = ByteBuffer.wrap(bytes);
+            return new UUID(halves.getLong(), halves.getLong());
+        }
+        return UUID.fromString(row.getString(column));
+    }
+}
