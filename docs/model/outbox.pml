@@ -354,7 +354,7 @@ inline apply(r)
 	if :: mutant == PARK_LAST -> park(r) :: else fi
 }
 
-/* ---- relays: JdbcOutboxStore, Worker, Batch, Sender, Leftovers ---------------------------------------------------- */
+/* ---- relays: JdbcOutboxStore, Worker, Batch, Sender, SendLedger --------------------------------------------------- */
 
 #define VISIBLE(e) ((place[e] == EVENT || (mutant == DIRTY_READ && place[e] == WRITTEN)) && position[e] >= ME.bound)
 #define DUE(e) (place[e] == RETRY || place[e] == REPLAY)
@@ -567,7 +567,7 @@ end:
 			:: else
 			fi;
 			apply(r); outcomeSettled(r); lock = 0; close(r, kept); kept = 0 }
-		/* The commit's answer is lost: Leftovers settle the same outcome once more. */
+		/* The commit's answer is lost: SendLedger settles the same outcome once more. */
 		:: d_step { stalls > 0 && (ME.confirmed | ME.failed) != 0 ->
 			stalls--;
 			printf("relay %d settles and does not know it\n", r);
@@ -586,7 +586,7 @@ end:
 		CHOOSE_SENT
 		d_step { printf("relay %d finds its claim ended; unanswered %x\n", r, kept); close(r, kept); kept = 0 } }
 
-	/* Leftovers.settle, JdbcOutboxStore.settle: a transaction of its own. */
+	/* SendLedger.settle, JdbcOutboxStore.settle: a transaction of its own. */
 	:: d_step { ME.phase == LATE && (ME.confirmed | ME.failed) != 0 &&
 			(!NEEDS_LOCK || lock == 0 || mutant == LATE_WITHOUT_LOCK) ->
 		printf("relay %d settles late: published %x, failed %x\n", r, ME.confirmed, ME.failed);

@@ -8,240 +8,250 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.eeoutbox.OutboxEvent;
+import java.util.stream.Stream;
+import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 
 /**
- * The events of one claim, as chains. It outlives its claim as long as answers are missing or outcomes are not settled.
- * Used by one worker's thread.
+ * The sends of one claim of one shard, counted by state. It outlives the claim while any of them is in flight. Confined to
+ * one worker, except for {@link #chainsInFlight}.
  */
 final class Batch {
 
+    enum Phase {
+        /** The claim's transaction is open. Sends begin in this phase only. */
+        CLAIMED,
+        /** The transaction has ended. The worker keeps the shard from this relay's other workers. */
+        LINGERING,
+        /** The shard is back in the queue. Further claims skip the chains in flight. */
+        DETACHED
+    }
+
+    /** Acks that are merely slow arrive sooner. */
+    private static final long LINGER_NANOS = 1_000_000_000;
+
     final Shard shard;
 
-    /** When the last send may begin and the claim has to end. */
-    long deadline;
+    private final int[] counts = new int[SendState.values().length];
+    private final List<Failed> failures = new ArrayList<>();
 
-    /** As it was before the claim: whoever lets a chain go later has settled its event, which the claim may have read. */
-    private final Set<Chain> silent;
+    /** In the order in which they left the queue. Once the claim has ended, it is replaced and never modified. */
+    private volatile List<Send> sends = new ArrayList<>();
 
-    private final List<Send> heads = new ArrayList<>();
-    private final List<Claimed> published = new ArrayList<>();
-    private final List<Failed> failed = new ArrayList<>();
-    private boolean open = true;
-    private boolean more = true;
-    private boolean allSilent;
-    private boolean letGo;
-    private boolean freed;
+    private Phase phase = Phase.CLAIMED;
+    private int oldestSent;
     private int readEvents;
     private long readBytes;
-    private int offered;
-    private int unsent;
-    private int unanswered;
-    private int confirmed;
-    private int undecided;
-    private boolean channelTrouble;
-    private long heldBytes;
+    private int skipped;
+    private int sendable;
+    private long bytesInFlight;
+    private boolean moreRows = true;
     private Throwable lastFailure;
-
-    /** Settlements in a row that failed, and when to try the next. */
-    int settleFailures;
-
-    long settleAt;
+    private int settleFailures;
+    private long settleAt;
 
     Batch(Shard shard) {
         this.shard = shard;
-        this.silent = Set.copyOf(shard.silent);
     }
 
     /**
-     * Makes the chains. A row with an obstacle ends its aggregate's chain; what comes behind it stays for a later claim, and
-     * so does the row itself unless nothing is before it: its predecessors have to be decided first. Chains with a silent
-     * send are left out, and so is everything behind as many events as may be sent.
+     * Links up to {@code limit} events into chains, skipping the busy ones, and returns the first send of each. A row that
+     * cannot be sent ends its chain. It fails only if it is the first, because its predecessors must be settled before it.
      */
-    void load(
-            List<Claimed> events,
-            int most,
-            Function<Claimed, Send> sends,
-            Function<Claimed, Optional<Failed>> obstacles) {
-        Map<Chain, Send> lastOf = new HashMap<>();
+    List<Send> load(List<Claimed> events, Set<Chain> busy, int limit, Failures rules, Function<Claimed, Send> newSend) {
+        List<Send> heads = new ArrayList<>();
+        Map<Chain, Send> tails = new HashMap<>();
         Set<Chain> ended = new HashSet<>();
-        allSilent = !events.isEmpty();
+        readEvents = events.size();
         for (Claimed claimed : events) {
-            OutboxEvent event = claimed.event();
-            readEvents++;
-            readBytes += event.message().payloadSize();
+            readBytes += claimed.event().message().payloadSize();
             Chain chain = Chain.of(claimed);
-            if (silent.contains(chain)) {
+            if (busy.contains(chain)) {
+                skipped++;
                 continue;
             }
-            allSilent = false;
-            if (offered == most) {
-                unsent++;
+            counts[SendState.QUEUED.ordinal()]++;
+            if (sendable == limit || ended.contains(chain)) {
                 continue;
             }
-            Optional<Failed> obstacle = obstacles.apply(claimed);
-            if (obstacle.isEmpty() && !ended.contains(chain)) {
-                append(sends.apply(claimed), chain, lastOf);
-                offered++;
-                unsent++;
-            } else if (obstacle.isPresent() && ended.add(chain) && !lastOf.containsKey(chain)) {
-                failed.add(obstacle.get());
+            Send send = newSend.apply(claimed);
+            Send previous = chain.isOfOne() ? null : tails.put(chain, send);
+            Optional<Failed> obstacle = rules.obstacle(claimed);
+            if (obstacle.isPresent()) {
+                ended.add(chain);
+                if (previous == null) {
+                    fail(send, obstacle.get());
+                }
+                continue;
+            }
+            sendable++;
+            if (previous == null) {
+                heads.add(send);
             } else {
-                unsent++;
+                previous.successor = send;
             }
         }
-    }
-
-    private void append(Send send, Chain chain, Map<Chain, Send> lastOf) {
-        Send before = chain.isOfOne() ? null : lastOf.put(chain, send);
-        if (before == null) {
-            heads.add(send);
-        } else {
-            before.successor = send;
-        }
-    }
-
-    /** How many events its claim has read, sent or not. */
-    int readEvents() {
-        return readEvents;
-    }
-
-    /** The payload bytes of those events. */
-    long readBytes() {
-        return readBytes;
-    }
-
-    /** How many events may be sent. */
-    int offered() {
-        return offered;
-    }
-
-    List<Send> heads() {
         return heads;
     }
 
-    boolean maySend(long now) {
-        return open && deadline - now > 0;
+    /** Every change of a send's state goes through here. */
+    void move(Send send, SendState next) {
+        SendState previous = send.advance(next);
+        counts[previous.ordinal()]--;
+        counts[next.ordinal()]++;
+        if (previous == SendState.QUEUED) {
+            sends.add(send);
+            bytesInFlight += send.event.message().payloadSize();
+        } else if (!next.isInFlight()) {
+            bytesInFlight -= send.event.message().payloadSize();
+        }
     }
 
-    void sent(Send send) {
-        unsent--;
-        unanswered++;
-        heldBytes += send.event.message().payloadSize();
+    void fail(Send send, Failed failure) {
+        failures.add(failure);
+        move(send, SendState.FAILED);
     }
 
-    void confirmed(Send send) {
-        unanswered--;
-        confirmed++;
-        published.add(send.claimed);
-    }
-
-    /** The event's own fault: it is settled as failed. */
-    void failed(Send send, Failed failure) {
-        unanswered--;
-        failed.add(failure);
-        heldBytes -= send.event.message().payloadSize();
-    }
-
-    /** A failure that does not count against the event, or not yet: it stays as it is. */
-    void undecided(Send send, Throwable cause, boolean channelsFault) {
-        unanswered--;
-        undecided++;
-        channelTrouble |= channelsFault;
+    /** Ends a send and leaves its row pending. */
+    void abandon(Send send, SendState reason, Throwable cause) {
         lastFailure = cause;
-        heldBytes -= send.event.message().payloadSize();
-        decided(send.claimed);
+        move(send, reason);
     }
 
-    /** No send begins from here on. */
-    void close() {
-        open = false;
-        heads.clear();
-    }
-
-    /** Everything was read that there was, and what was read has been offered: only failures leave work behind. */
-    void readToEnd(boolean moreBehind) {
-        more = moreBehind;
+    /** The next send to time out; {@code null} if none awaits an ack. */
+    Send oldestSent() {
+        if (count(SendState.SENT) == 0) {
+            return null;
+        }
+        while (sends.get(oldestSent).state() != SendState.SENT) {
+            oldestSent++;
+        }
+        return sends.get(oldestSent);
     }
 
     Outcome outcome() {
-        return new Outcome(List.copyOf(published), List.copyOf(failed));
+        List<Claimed> acked = new ArrayList<>(count(SendState.ACKED));
+        for (Send send : sends) {
+            if (send.state() == SendState.ACKED) {
+                acked.add(send.claimed);
+            }
+        }
+        return new Outcome(acked, List.copyOf(failures));
+    }
+
+    /** Writes the outcome in the claim's transaction and returns how many of the acked rows were still there. */
+    int settleIn(Claim claim) {
+        moreRows = claim.more();
+        return claim.settle(outcome());
+    }
+
+    /** The outcome is committed. No send may have changed its state since it was written. */
+    void settled(int found, Listeners listeners) {
+        int acked = count(SendState.ACKED);
+        List<Failed> parked = List.copyOf(failures);
+        failures.clear();
+        settleFailures = 0;
+        for (Send send : sends) {
+            if (send.state() == SendState.ACKED) {
+                move(send, SendState.PUBLISHED);
+            } else if (send.state() == SendState.FAILED) {
+                move(send, SendState.PARKED);
+            }
+        }
+        if (found > 0) {
+            listeners.settled(shard.id, found);
+        }
+        if (found < acked) {
+            listeners.settledElsewhere(shard.id, acked - found);
+        }
+        parked.forEach(failure -> Failures.report(failure, listeners));
+    }
+
+    void settleFailed(long now, Backoff backoff) {
+        settleAt = now + backoff.after(++settleFailures);
+    }
+
+    /** Drops the queued sends: a later claim reads them again, and a connector may keep their predecessors for long. */
+    void endClaim(long now) {
+        phase = Phase.LINGERING;
+        settleAt = now;
+        sends.forEach(send -> send.successor = null);
+    }
+
+    void detach() {
+        phase = Phase.DETACHED;
+    }
+
+    /** Forgets the sends that have reached a final state, and returns whether there were any. */
+    boolean prune() {
+        if (sends.size() == inFlight()) {
+            return false;
+        }
+        sends = inFlight() == 0
+                ? List.of()
+                : sends.stream().filter(send -> send.state().isInFlight()).toList();
+        oldestSent = 0;
+        return true;
+    }
+
+    /** Any worker may call this on a detached batch. */
+    Stream<Chain> chainsInFlight() {
+        return sends.stream().filter(send -> send.state().isInFlight()).map(send -> Chain.of(send.claimed));
+    }
+
+    /** Nanoseconds until the batch is to be settled or, with nothing to settle, detached. */
+    long untilDue(long now) {
+        if (isUnsettled()) {
+            return settleAt - now;
+        }
+        return phase == Phase.LINGERING ? settleAt + LINGER_NANOS - now : Long.MAX_VALUE;
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    int count(SendState state) {
+        return counts[state.ordinal()];
+    }
+
+    int inFlight() {
+        return count(SendState.SENT) + count(SendState.ACKED) + count(SendState.FAILED);
+    }
+
+    int sendable() {
+        return sendable;
+    }
+
+    int eventsInMemory() {
+        return phase == Phase.CLAIMED ? readEvents : inFlight();
+    }
+
+    long bytesInMemory() {
+        return phase == Phase.CLAIMED ? readBytes : bytesInFlight;
     }
 
     boolean isUnsettled() {
-        return !published.isEmpty() || !failed.isEmpty();
+        return count(SendState.ACKED) + count(SendState.FAILED) > 0;
     }
 
-    void settled() {
-        for (Claimed claimed : published) {
-            heldBytes -= claimed.event().message().payloadSize();
-            decided(claimed);
-        }
-        failed.forEach(each -> decided(each.claimed()));
-        published.clear();
-        failed.clear();
-        settleFailures = 0;
+    boolean hasAcks() {
+        return count(SendState.ACKED) + count(SendState.PUBLISHED) > 0;
     }
 
-    private void decided(Claimed claimed) {
-        if (letGo) {
-            freed |= shard.silent.remove(Chain.of(claimed));
-        }
-    }
-
-    /** Others may have the shard now, without the chains of the sends that have no answer yet. */
-    void letGo() {
-        letGo = true;
-    }
-
-    boolean hasLetGo() {
-        return letGo;
-    }
-
-    /** Whether a chain may go on since this was last asked. */
-    boolean hasFreed() {
-        boolean now = freed;
-        freed = false;
-        return now;
-    }
-
-    boolean isDone() {
-        return unanswered == 0 && !isUnsettled();
-    }
-
-    int unanswered() {
-        return unanswered;
-    }
-
-    int heldEvents() {
-        return unanswered + published.size() + failed.size();
-    }
-
-    long heldBytes() {
-        return heldBytes;
-    }
-
-    boolean nothingConfirmed() {
-        return confirmed == 0;
-    }
-
-    boolean hasUndecided() {
-        return undecided > 0;
-    }
-
-    boolean hasChannelTrouble() {
-        return channelTrouble;
+    boolean hasAbandoned() {
+        return count(SendState.SUSPECTED) + count(SendState.UNAVAILABLE) > 0;
     }
 
     Throwable lastFailure() {
         return lastFailure;
     }
 
-    /** What stands behind silent sends is no work before they are answered. */
+    /** A claim that read busy chains only would read the same rows again. */
     boolean hasMoreWork() {
-        return !allSilent && (more || unsent > 0 || undecided > 0);
+        boolean allSkipped = skipped > 0 && skipped == readEvents;
+        return !allSkipped && (moreRows || count(SendState.QUEUED) > 0 || hasAbandoned());
     }
 }

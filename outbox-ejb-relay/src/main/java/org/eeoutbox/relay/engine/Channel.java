@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What the workers of one channel share. Safe for use by several threads. */
@@ -13,6 +15,7 @@ final class Channel {
     private final Listeners listeners;
     private final AtomicInteger troubles = new AtomicInteger();
     private final Suspects suspects = new Suspects();
+    private final Set<Batch> detached = new CopyOnWriteArraySet<>();
     private final Throttle throttle;
     private volatile boolean certain;
     private long troubleUntil;
@@ -30,6 +33,11 @@ final class Channel {
 
     ShardQueue queue() {
         return queue;
+    }
+
+    /** The batches of all workers that have returned their shard with sends in flight. */
+    Set<Batch> detached() {
+        return detached;
     }
 
     Suspects suspects() {

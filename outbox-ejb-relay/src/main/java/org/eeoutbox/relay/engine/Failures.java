@@ -66,6 +66,18 @@ final class Failures {
         return new Failed(claimed, false, cause.getClass().getSimpleName(), text(cause), Optional.of(delay), true);
     }
 
+    /** Reports a failure that has been settled. */
+    static void report(Failed failed, Listeners listeners) {
+        if (!failed.kind().equals(NOT_ROLLED_OUT)) {
+            OutboxEvent event = failed.claimed().event();
+            int attempts = failed.claimed().attempts() + (failed.counts() ? 1 : 0);
+            failed.retryAfter()
+                    .ifPresentOrElse(
+                            delay -> listeners.postponed(event, attempts, delay),
+                            () -> listeners.quarantined(event, attempts, failed.kind()));
+        }
+    }
+
     /** Exceptions are not ours: one may fail to say what it is. */
     private static String text(Throwable cause) {
         try {

@@ -2,19 +2,22 @@ package org.eeoutbox.relay.engine;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
- * One event on its way. The worker's thread owns it, but for the answer: that comes on any thread, is written down and
- * put into the worker's mailbox, and nothing else happens there.
+ * One attempt to publish an event. Only its worker changes the state. The ack or nack arrives on any thread, which just
+ * stores it and puts the send into the worker's mailbox; so it cannot race with the timeout.
  */
 final class Send implements BiConsumer<Void, Throwable> {
 
     private static final AtomicIntegerFieldUpdater<Send> ANSWERED =
             AtomicIntegerFieldUpdater.newUpdater(Send.class, "answered");
+    private static final AtomicReferenceFieldUpdater<Send, SendState> STATE =
+            AtomicReferenceFieldUpdater.newUpdater(Send.class, SendState.class, "state");
 
     final Claimed claimed;
     final OutboxEvent event;
@@ -23,18 +26,19 @@ final class Send implements BiConsumer<Void, Throwable> {
     /** The next event of the same aggregate, sent after this one is confirmed. */
     Send successor;
 
-    boolean timedOut;
     long sentAt;
 
     /** How many events the channel had confirmed by then. */
     long confirmedBefore;
 
-    Send older;
-    Send newer;
     Send nextMail;
 
     private final Mailbox mailbox;
     private final LongSupplier clock;
+
+    /** Other workers read it. It has a single writer, so release stores suffice, and they cost no fence. */
+    private volatile SendState state;
+
     private volatile int answered;
     private Throwable failure;
     private long answeredAt;
@@ -45,6 +49,21 @@ final class Send implements BiConsumer<Void, Throwable> {
         this.batch = batch;
         this.mailbox = mailbox;
         this.clock = clock;
+        STATE.lazySet(this, SendState.QUEUED);
+    }
+
+    SendState state() {
+        return state;
+    }
+
+    /** For {@link Batch#move}; returns the previous state. */
+    SendState advance(SendState next) {
+        SendState previous = state;
+        if (!next.mayFollow(previous)) {
+            throw new IllegalStateException("Event " + event.id() + " cannot go from " + previous + " to " + next);
+        }
+        STATE.lazySet(this, next);
+        return previous;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -16,58 +17,58 @@ final class Sender {
     private final Channel channel;
     private final RelayContext relay;
     private final LongSupplier clock;
-    private final Mailbox mailbox = new Mailbox();
-    private final InFlight inFlight;
-    private long confirmations;
+    private final Mailbox mailbox;
+    private final SendLedger ledger;
+    private final long timeoutNanos;
+    private long deadline;
+    private long acks;
 
-    Sender(Channel channel, RelayContext relay) {
+    Sender(Channel channel, RelayContext relay, SendLedger ledger, Mailbox mailbox) {
         this.channel = channel;
         this.relay = relay;
         this.clock = relay.clock();
-        this.inFlight = new InFlight(relay.config().sendTimeout().toNanos());
+        this.ledger = ledger;
+        this.mailbox = mailbox;
+        this.timeoutNanos = relay.config().sendTimeout().toNanos();
     }
 
-    Mailbox mailbox() {
-        return mailbox;
+    long acks() {
+        return acks;
     }
 
-    /** How many events were confirmed so far. */
-    long confirmations() {
-        return confirmations;
+    /** Starts the time in which sends may begin: the maximum hold, less a tenth for the settlement. */
+    void openWindow() {
+        long hold = relay.config().maxHold().toNanos();
+        deadline = clock.getAsLong() + hold - hold / 10;
     }
 
-    boolean hasUnanswered() {
-        return inFlight.size() > 0;
-    }
-
-    List<Send> unanswered(Batch batch) {
-        return inFlight.of(batch);
+    long untilWindowEnds(long now) {
+        return deadline - now;
     }
 
     long untilTimeout(long now) {
-        return inFlight.untilTimeout(now);
+        Send oldest = ledger.oldestSent();
+        return oldest == null ? Long.MAX_VALUE : timeoutNanos - (now - oldest.sentAt);
     }
 
-    Send prepare(Claimed claimed, Batch batch) {
-        return new Send(claimed, batch, mailbox, clock);
+    /** Sends the first event of each chain; every further one follows its predecessor's ack. */
+    void start(Batch batch, List<Claimed> events, Set<Chain> busy, int limit) {
+        List<Send> heads =
+                batch.load(events, busy, limit, relay.failures(), event -> new Send(event, batch, mailbox, clock));
+        relay.listeners().claimed(batch.shard.id, events.size());
+        channel.throttle().spend(batch.sendable(), clock.getAsLong());
+        heads.forEach(this::send);
     }
 
-    /** Begins the send if there is still time for it. */
-    boolean send(Send send) {
+    private void send(Send send) {
         long now = clock.getAsLong();
-        if (relay.stop().requested() || !send.batch.maySend(now)) {
-            return false;
+        if (relay.stop().requested() || send.batch.phase() != Batch.Phase.CLAIMED || untilWindowEnds(now) <= 0) {
+            return;
         }
         send.sentAt = now;
         send.confirmedBefore = channel.suspects().confirmations();
-        send.batch.sent(send);
-        inFlight.add(send);
+        send.batch.move(send, SendState.SENT);
         relay.listeners().sent(send.event);
-        publish(send);
-        return true;
-    }
-
-    private void publish(Send send) {
         try {
             CompletionStage<Void> answer = relay.publisher().publish(send.event);
             answer.whenComplete(send);
@@ -89,19 +90,20 @@ final class Sender {
             mail = next;
         }
         long now = clock.getAsLong();
-        while (inFlight.untilTimeout(now) <= 0) {
-            Send overdue = inFlight.oldest();
-            overdue.timedOut = true;
+        while (untilTimeout(now) <= 0) {
+            Send overdue = ledger.oldestSent();
             failed(
                     overdue,
                     new TimeoutException("No answer within " + relay.config().sendTimeout() + " from channel '"
-                            + channel.name() + "' to event " + overdue.event.id()));
+                            + channel.name() + "' to event " + overdue.event.id()),
+                    /* timedOut= */ true);
         }
     }
 
     private void answered(Send send) {
         Throwable failure = send.failure();
-        if (send.timedOut) {
+        if (send.state() != SendState.SENT) {
+            // It has timed out, and a later claim may have sent the event again.
             if (failure == null) {
                 relay.listeners().ackedTooLate(send.event);
             } else if (relay.failures().sort(send.event, failure) == Trouble.CHANNEL) {
@@ -110,14 +112,13 @@ final class Sender {
         } else if (failure == null) {
             confirmed(send);
         } else {
-            failed(send, failure);
+            failed(send, failure, /* timedOut= */ false);
         }
     }
 
     private void confirmed(Send send) {
-        inFlight.remove(send);
-        send.batch.confirmed(send);
-        confirmations++;
+        send.batch.move(send, SendState.ACKED);
+        acks++;
         channel.confirmed(send.event.id());
         if (send.claimed.isReplay()) {
             relay.listeners().replayed(send.event, send.nanosToAnswer());
@@ -129,33 +130,32 @@ final class Sender {
         }
     }
 
-    private void failed(Send send, Throwable cause) {
-        inFlight.remove(send);
+    private void failed(Send send, Throwable cause, boolean timedOut) {
         relay.listeners().failed(send.event, cause);
         Failures failures = relay.failures();
         Trouble trouble = failures.sort(send.event, cause);
         switch (trouble) {
             case EVENT, PERMANENT ->
-                send.batch.failed(send, failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT));
-            default -> uncertain(send, cause, trouble == Trouble.CHANNEL);
+                send.batch.fail(send, failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT));
+            default -> uncertain(send, cause, trouble == Trouble.CHANNEL, timedOut);
         }
     }
 
     /** The channel's fault, or not known whose. If the channel takes others, this event must not stand in their way. */
-    private void uncertain(Send send, Throwable cause, boolean namesChannel) {
+    private void uncertain(Send send, Throwable cause, boolean namesChannel, boolean timedOut) {
         Suspects suspects = channel.suspects();
-        boolean channelsFault = namesChannel || send.timedOut && suspects.isExcused(send.event.id());
+        boolean channelsFault = namesChannel || timedOut && suspects.isExcused(send.event.id());
         int repeats = suspects.failed(send.event.id(), send.confirmedBefore, channelsFault);
         if (namesChannel) {
             suspects.excuse(send.event.id());
         }
         if (channelsFault && repeats > 0) {
-            send.batch.failed(send, relay.failures().later(send.claimed, cause, repeats));
+            send.batch.fail(send, relay.failures().later(send.claimed, cause, repeats));
         } else if (!channelsFault && repeats >= PROOFS) {
             suspects.forget(send.event.id());
-            send.batch.failed(send, relay.failures().attempt(send.claimed, cause, false));
+            send.batch.fail(send, relay.failures().attempt(send.claimed, cause, false));
         } else {
-            send.batch.undecided(send, cause, channelsFault || send.timedOut);
+            send.batch.abandon(send, channelsFault || timedOut ? SendState.UNAVAILABLE : SendState.SUSPECTED, cause);
         }
     }
 }

@@ -1,7 +1,5 @@
 package org.eeoutbox.relay.engine;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.spi.ShardId;
 
 /** A shard as its {@link ShardQueue} sees it; the queue's lock guards the package-private fields. */
@@ -15,9 +13,6 @@ final class Shard {
     }
 
     final ShardId id;
-
-    /** The chains of which a worker still has a silent send that it has let the shard go without. */
-    final Set<Chain> silent = ConcurrentHashMap.newKeySet();
 
     State state = State.IDLE;
 

@@ -1,10 +1,10 @@
 package org.eeoutbox.relay.engine;
 
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import org.eeoutbox.spi.OutboxStore;
-import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Limits;
 
 /**
  * One thread that serves one channel: it takes some shards, claims them, sends their events, settles them, and takes the
@@ -14,7 +14,7 @@ final class Worker implements Runnable {
 
     private static final long LOOK_AGAIN_MIN_NANOS = 20_000_000;
     private static final long LOOK_AGAIN_MAX_NANOS = 1_000_000_000;
-    private static final int SETTLE_SHARE = 10;
+    private static final long NOT_STALLED = -1;
     private static final int PROBE_ROWS = 20;
 
     /** Not one, since half of a claim is for events that are tried again. */
@@ -23,7 +23,7 @@ final class Worker implements Runnable {
     /** More aggregates under way at once make larger requests to the broker; other workers and nodes want some too. */
     private static final int MOST_SHARDS = 4;
 
-    private static final long PATIENCE_NANOS = 1_000_000_000;
+    private static final long ACK_GAP_NANOS = 1_000_000_000;
 
     /** So long the store may keep its connection: others of the application may want it. */
     private static final long SHIFT_NANOS = 100_000_000;
@@ -35,32 +35,28 @@ final class Worker implements Runnable {
     private final RelayContext relay;
     private final RelayConfig config;
     private final Sender sender;
-    private final Leftovers leftovers;
-    private final Backoff lookAgain;
+    private final SendLedger ledger;
+    private final Mailbox mailbox = new Mailbox();
     private final Executor parts;
-
-    /** How long sends may begin and be waited for: the hold without the part that is kept for the settlement. */
-    private final long sendNanos;
 
     private boolean working;
     private long pause;
     private int troubles;
     private long restUntil;
-    private boolean stuck;
-    private long confirmationsWhenStuck;
+
+    /** The ack count when a transaction ended with sends outstanding and none acked. */
+    private long acksWhenStalled = NOT_STALLED;
 
     Worker(Channel channel, RelayContext shared, RelayRuntime runtime) {
         this.channel = channel;
         this.relay = shared.forOneThread();
         this.config = relay.config();
-        this.sender = new Sender(channel, relay);
-        this.leftovers = new Leftovers(relay, channel.queue(), this::done);
-        this.lookAgain = new Backoff(2 * LOOK_AGAIN_MIN_NANOS, LOOK_AGAIN_MAX_NANOS, runtime.random());
+        this.ledger = new SendLedger(
+                channel, relay, new Backoff(2 * LOOK_AGAIN_MIN_NANOS, LOOK_AGAIN_MAX_NANOS, runtime.random()));
+        this.sender = new Sender(channel, relay, ledger, mailbox);
         this.parts = runtime.threads().parts();
-        long hold = config.maxHold().toNanos();
-        this.sendNanos = hold - hold / SETTLE_SHARE;
         this.restUntil = now();
-        channel.queue().add(sender.mailbox());
+        channel.queue().add(mailbox);
     }
 
     String channel() {
@@ -68,18 +64,18 @@ final class Worker implements Runnable {
     }
 
     void ring() {
-        sender.mailbox().ring();
+        mailbox.ring();
     }
 
     @Override
     public void run() {
-        sender.mailbox().ownedBy(Thread.currentThread());
+        mailbox.ownedBy(Thread.currentThread());
         try {
             working = true;
             while (working) {
                 parts.execute(this::shift);
                 if (working) {
-                    sender.mailbox().await(pause);
+                    mailbox.await(pause);
                 }
             }
             quit();
@@ -118,18 +114,13 @@ final class Worker implements Runnable {
 
     /** One round; {@code false} to end. */
     private boolean turn() {
-        sender.mailbox().silence();
+        mailbox.silence();
         sender.receive();
-        leftovers.settle(false);
-        for (Batch batch : leftovers.silent(now())) {
-            sender.unanswered(batch).forEach(send -> batch.shard.silent.add(Chain.of(send.claimed)));
-            giveBack(batch);
-            batch.letGo();
-        }
-        if (relay.stop().requested() && (leftovers.isEmpty() || relay.stop().remaining(now()) <= 0)) {
+        ledger.advance();
+        if (relay.stop().requested() && (ledger.events() == 0 || relay.stop().remaining(now()) <= 0)) {
             return false;
         }
-        Shard shard = mayClaim(0, 0) && restUntil - now() <= 0 ? channel.queue().take(now(), sender.mailbox()) : null;
+        Shard shard = mayClaim() && restUntil - now() <= 0 ? channel.queue().take(now(), mailbox) : null;
         if (shard == null) {
             idle();
         } else {
@@ -138,195 +129,137 @@ final class Worker implements Runnable {
         return true;
     }
 
-    /** Whether there is room beside what is left of earlier claims, and so much more. */
-    private boolean mayClaim(int events, long bytes) {
+    private boolean mayClaim() {
         return !relay.stop().requested()
-                && leftovers.events() + events < config.batchSize()
-                && leftovers.bytes() + bytes < config.batchBytes();
+                && ledger.events() < config.batchSize()
+                && ledger.bytes() < config.batchBytes();
     }
 
     private void idle() {
-        sender.mailbox().await(Math.min(IDLE_SHIFT_NANOS, idleNanos()));
-        if (!sender.mailbox().hasRung()) {
+        mailbox.await(Math.min(IDLE_SHIFT_NANOS, idleNanos()));
+        if (!mailbox.hasRung()) {
             pause = idleNanos();
         }
     }
 
     private long idleNanos() {
         long now = now();
-        long wait =
-                Math.min(sender.untilTimeout(now), Math.min(leftovers.untilSettle(now), leftovers.untilSilent(now)));
-        if (mayClaim(0, 0)) {
+        long wait = Math.min(sender.untilTimeout(now), ledger.untilDue(now));
+        if (mayClaim()) {
             wait = Math.min(wait, Math.max(restUntil - now, channel.queue().untilNext(now)));
         }
         return Math.min(wait, relay.stop().remaining(now));
     }
 
+    /** Claim, send, await, settle. Whatever is still in flight afterwards, or was rolled back, stays in the ledger. */
     private void work(Shard first) {
-        Hold hold = new Hold(relay, sendNanos);
-        try (hold) {
-            for (Shard shard = first; shard != null; shard = another(hold)) {
-                claim(shard, hold);
+        ClaimTransaction transaction = new ClaimTransaction(relay);
+        sender.openWindow();
+        try (transaction) {
+            // The broker works on one shard's events while the next shard is claimed.
+            for (Shard shard = first; shard != null; shard = nextShard(transaction)) {
+                claimAndSend(shard, transaction);
                 sender.receive();
             }
-            awaitAnswers(hold);
-            hold.settleAll();
-            tellUnanswered(hold);
+            awaitAcks(transaction);
+            settle(transaction);
         } catch (RuntimeException e) {
             relay.health().refused(e);
             rest();
         } finally {
-            leave(hold);
+            if (transaction.awaitsAcks()) {
+                acksWhenStalled = transaction.batches().stream().anyMatch(Batch::hasAcks) ? NOT_STALLED : sender.acks();
+            }
         }
     }
 
-    /** The next shard with work, if there is room for its events. A channel that may be in trouble is tried with one. */
-    private Shard another(Hold hold) {
-        boolean may = mayClaim(hold.events(), hold.bytes())
-                && hold.batches().size() < MOST_SHARDS
-                && hold.deadline() - now() > 0;
-        return may && !hold.hasUndecided() && !isDoubtful() ? channel.queue().take(now()) : null;
-    }
-
-    private boolean isDoubtful() {
-        stuck = stuck && sender.hasUnanswered() && sender.confirmations() == confirmationsWhenStuck;
-        return stuck || channel.inTrouble();
-    }
-
-    /** Sends the first events of a shard, so that the broker works while the next one is claimed. */
-    private void claim(Shard shard, Hold hold) {
-        Batch batch = new Batch(shard);
+    private void claimAndSend(Shard shard, ClaimTransaction transaction) {
+        Batch batch = ledger.open(shard);
         // Also if the claim fails: a shard that fails again and again must not take the others with it each time.
         shard.refusals++;
-        OutboxStore.Limits limits = limits(hold);
-        Optional<OutboxStore.Claim> claimed =
-                hold.claim(batch, shard.silent.isEmpty() ? limits : pastSilent(limits, hold));
+        Set<Chain> busy = ledger.busyChains(shard);
+        Limits limits = limits(transaction);
+        // Rows of busy chains must not hide the rest, so more are read than sent.
+        int rows = busy.isEmpty() ? limits.rows() : Math.max(limits.rows(), room() / MOST_SHARDS);
+        Optional<Claim> claim = transaction.claim(batch, new Limits(rows, limits.bytes(), limits.maxHold()));
+        if (claim.isPresent() && transaction.batches().size() == 1) {
+            sender.openWindow(); // Waiting for a connection and the first rows does not count.
+        }
         troubles = 0;
         relay.health().answered();
-        if (claimed.isEmpty()) {
-            relay.listeners().heldElsewhere(shard.id);
-            giveBack(batch);
-            return;
-        }
-        shard.refusals = 0;
-        List<Claimed> events = claimed.get().events();
-        batch.load(events, limits.rows(), event -> sender.prepare(event, batch), relay.failures()::obstacle);
-        relay.listeners().claimed(shard.id, events.size());
-        channel.throttle().spend(batch.offered(), now());
-        for (Send head : batch.heads()) {
-            if (!sender.send(head)) {
-                break;
-            }
-        }
-    }
-
-    /**
-     * What this worker already has in flight leaves so much less for the claim: its memory is bounded. Shards that are
-     * claimed together share the rest. A channel in trouble, or one that does not answer, is tried with a few events.
-     */
-    private OutboxStore.Limits limits(Hold hold) {
-        int rows = room(hold);
-        long bytes = config.batchBytes() - leftovers.bytes() - hold.bytes();
-        int most = channel.throttle().mostRows();
-        if (isDoubtful()) {
-            most = Math.min(most, PROBE_ROWS);
+        if (claim.isPresent()) {
+            shard.refusals = 0;
+            sender.start(batch, claim.get().events(), busy, limits.rows());
         } else {
-            int shards = Math.min(
-                    MOST_SHARDS - hold.batches().size(), 1 + channel.queue().ready());
-            most = Math.min(most, Math.max(LEAST_ROWS, rows / shards));
-            bytes = Math.max(1, bytes / shards);
+            relay.listeners().heldElsewhere(shard.id);
+            ledger.close(batch);
         }
-        return new OutboxStore.Limits(Math.min(rows, most), bytes, config.maxHold());
     }
 
-    /** What is left out because of silent sends must not hide the rest. */
-    private OutboxStore.Limits pastSilent(OutboxStore.Limits limits, Hold hold) {
-        return new OutboxStore.Limits(
-                Math.max(limits.rows(), room(hold) / MOST_SHARDS), limits.bytes(), limits.maxHold());
-    }
-
-    private int room(Hold hold) {
-        return config.batchSize() - leftovers.events() - hold.events();
-    }
-
-    /** Answers are waited for until the hold is over, or until they stay away while others have to wait for its end. */
-    private void awaitAnswers(Hold hold) {
-        long confirmed = sender.confirmations();
-        long patientUntil = now() + PATIENCE_NANOS;
+    /** Waits until the send window ends, or until acks stop coming while other work waits for this transaction. */
+    private void awaitAcks(ClaimTransaction transaction) {
+        long acks = sender.acks();
+        long lastAckAt = now();
         while (true) {
-            sender.mailbox().silence();
+            mailbox.silence();
             sender.receive();
-            hold.settleAnswered();
+            transaction.settle(batch -> batch.count(SendState.SENT) == 0);
             long now = now();
-            if (sender.confirmations() != confirmed) {
-                confirmed = sender.confirmations();
-                patientUntil = now + PATIENCE_NANOS;
+            if (sender.acks() != acks) {
+                acks = sender.acks();
+                lastAckAt = now;
             }
-            long left = Math.min(hold.deadline() - now, relay.stop().remaining(now));
-            if (channel.queue().untilNext(now) == 0 || hold.hasSettled()) {
-                left = Math.min(left, patientUntil - now);
+            long left = Math.min(sender.untilWindowEnds(now), relay.stop().remaining(now));
+            if (channel.queue().untilNext(now) == 0 || transaction.hasSettled()) {
+                left = Math.min(left, lastAckAt + ACK_GAP_NANOS - now);
             }
-            if (hold.unanswered() == 0 || left <= 0) {
+            if (!transaction.awaitsAcks() || left <= 0) {
                 return;
             }
-            sender.mailbox().await(Math.min(left, sender.untilTimeout(now)));
+            mailbox.await(Math.min(left, sender.untilTimeout(now)));
         }
     }
 
-    /** Only of a hold that ended well: of one that the store has broken off nobody knows how the broker is. */
-    private void tellUnanswered(Hold hold) {
-        hold.batches().stream()
-                .filter(batch -> batch.unanswered() > 0)
-                .forEach(batch -> relay.listeners().holdEnded(batch.shard.id, batch.unanswered()));
-    }
-
-    /** The transaction has ended, well or not. What is done is given back with the next turn, whatever happens here. */
-    private void leave(Hold hold) {
-        for (Batch batch : hold.batches()) {
-            batch.close();
-            batch.settleAt = now();
-            leftovers.add(batch);
-        }
-        if (hold.unanswered() > 0) {
-            stuck = hold.nothingConfirmed();
-            confirmationsWhenStuck = sender.confirmations();
-        }
-        for (Batch batch : hold.batches()) {
-            if (batch.unanswered() > 0) {
-                // What stands behind them is read again. They may be silent for long, and would keep it in memory.
-                sender.unanswered(batch).forEach(send -> send.successor = null);
+    private void settle(ClaimTransaction transaction) {
+        transaction.settle(batch -> true);
+        for (Batch batch : transaction.batches()) {
+            if (batch.count(SendState.SENT) > 0) {
+                relay.listeners().holdEnded(batch.shard.id, batch.count(SendState.SENT));
             }
         }
     }
 
-    /** Its shard was given back before if its last answers were long in coming. */
-    private void done(Batch batch) {
-        if (batch.hasLetGo()) {
-            tellTrouble(batch, now());
-        } else {
-            giveBack(batch);
-        }
+    /** The next shard with work, if there is room for its events. A channel that may be unavailable is probed with one. */
+    private Shard nextShard(ClaimTransaction transaction) {
+        boolean may = mayClaim()
+                && transaction.batches().size() < MOST_SHARDS
+                && sender.untilWindowEnds(now()) > 0
+                && transaction.batches().stream().noneMatch(Batch::hasAbandoned);
+        return may && !isProbing() ? channel.queue().take(now()) : null;
     }
 
-    private void tellTrouble(Batch batch, long now) {
-        if (batch.hasUndecided() && batch.nothingConfirmed()) {
-            channel.trouble(now, batch.lastFailure(), batch.hasChannelTrouble());
+    private boolean isProbing() {
+        if (acksWhenStalled != sender.acks() || ledger.oldestSent() == null) {
+            acksWhenStalled = NOT_STALLED;
         }
+        return acksWhenStalled != NOT_STALLED || channel.inTrouble();
     }
 
-    private void giveBack(Batch batch) {
-        Shard shard = batch.shard;
-        long now = now();
-        tellTrouble(batch, now);
-        if (batch.hasUndecided() && (batch.nothingConfirmed() || batch.hasChannelTrouble())) {
-            shard.failures++;
-            channel.queue().delay(shard, now + relay.backoff().after(shard.failures));
-        } else if (shard.refusals > 0) {
-            channel.queue().delay(shard, now + lookAgain.after(shard.refusals));
-        } else {
-            shard.failures = 0;
-            channel.queue().release(shard, batch.hasMoreWork());
+    /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
+    private Limits limits(ClaimTransaction transaction) {
+        int rows = Math.min(room(), channel.throttle().mostRows());
+        long bytes = config.batchBytes() - ledger.bytes();
+        if (isProbing()) {
+            return new Limits(Math.min(rows, PROBE_ROWS), bytes, config.maxHold());
         }
+        int shards = Math.min(
+                MOST_SHARDS - transaction.batches().size(), 1 + channel.queue().ready());
+        int share = Math.max(LEAST_ROWS, room() / shards);
+        return new Limits(Math.min(rows, share), Math.max(1, bytes / shards), config.maxHold());
+    }
+
+    private int room() {
+        return config.batchSize() - ledger.events();
     }
 
     private void rest() {
@@ -335,9 +268,9 @@ final class Worker implements Runnable {
     }
 
     private void quit() {
-        leftovers.settle(true);
-        if (!leftovers.isEmpty()) {
-            relay.listeners().stoppedUnanswered(channel.name(), leftovers.events());
+        ledger.flush();
+        if (ledger.events() > 0) {
+            relay.listeners().stoppedUnanswered(channel.name(), ledger.events());
         }
     }
 

@@ -1,0 +1,78 @@
+package org.eeoutbox.relay.engine;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Limits;
+import org.jspecify.annotations.NullMarked;
+
+/** The claims that share one database transaction, which commits when the last is settled. Confined to one worker. */
+@NullMarked
+final class ClaimTransaction implements AutoCloseable {
+
+    private final RelayContext relay;
+    private final List<Batch> batches = new ArrayList<>();
+    private final Map<Batch, Claim> open = new LinkedHashMap<>();
+    private final Map<Batch, Integer> settledRows = new LinkedHashMap<>();
+
+    ClaimTransaction(RelayContext relay) {
+        this.relay = relay;
+    }
+
+    /** Empty if another relay holds the shard. */
+    Optional<Claim> claim(Batch batch, Limits limits) {
+        Optional<Claim> claim = open.isEmpty()
+                ? relay.store().claim(batch.shard.id, limits)
+                : open.values().iterator().next().claimAlso(batch.shard.id, limits);
+        if (claim.isPresent()) {
+            open.put(batch, claim.get());
+            batches.add(batch);
+        }
+        return claim;
+    }
+
+    /** Sends become final with the commit only: after a rollback the ledger settles them again. */
+    void settle(Predicate<Batch> which) {
+        for (Batch batch : batches) {
+            if (open.containsKey(batch) && which.test(batch)) {
+                settledRows.put(batch, batch.settleIn(open.remove(batch)));
+                if (open.isEmpty()) {
+                    settledRows.forEach((each, found) -> each.settled(found, relay.listeners()));
+                }
+            }
+        }
+    }
+
+    List<Batch> batches() {
+        return batches;
+    }
+
+    boolean hasSettled() {
+        return !settledRows.isEmpty();
+    }
+
+    boolean awaitsAcks() {
+        return batches.stream().anyMatch(batch -> batch.count(SendState.SENT) > 0);
+    }
+
+    /** Rolls back unless every claim was settled. */
+    @Override
+    public void close() {
+        batches.forEach(batch -> batch.endClaim(relay.clock().getAsLong()));
+        RuntimeException failure = null;
+        for (Claim claim : open.values()) {
+            try {
+                claim.close();
+            } catch (RuntimeException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+}
