@@ -1,0 +1,87 @@
+package org.eeoutbox.jpa.capture;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+
+/** What a database holds beyond the DDL scripts, as statements that JDBC can run, one per line. */
+final class SqlDump {
+
+    private static final List<String> TABLES = List.of(
+            "schema", "channel", "shard", "aggregate", "event", "waiting", "blocked", "quarantine", "published",
+            "audit", "inbox", "inbox_sequence");
+
+    private final String database;
+    private final Statement statement;
+    private final List<String> lines = new ArrayList<>();
+
+    private SqlDump(String database, Statement statement) {
+        this.database = database;
+        this.statement = statement;
+    }
+
+    static List<String> of(String database, Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            SqlDump dump = new SqlDump(database, statement);
+            dump.lines.add("-- Written by compatibility/data/record on " + LocalDate.now(ZoneOffset.UTC) + ". Do not edit.");
+            if (database.equals("postgresql")) {
+                dump.partitions();
+            }
+            dump.lines.add("DELETE FROM outbox_schema;");
+            for (String table : TABLES) {
+                dump.rows("outbox_" + table);
+            }
+            dump.position();
+            return dump.lines;
+        }
+    }
+
+    private void partitions() throws SQLException {
+        try (ResultSet row = statement.executeQuery("SELECT relname, pg_get_expr(relpartbound, oid) FROM pg_class"
+                + " WHERE relkind = 'r' AND relname LIKE 'outbox_published_p%' ORDER BY 1")) {
+            while (row.next()) {
+                lines.add("CREATE TABLE " + row.getString(1) + " PARTITION OF outbox_published " + row.getString(2) + ";");
+                lines.add("ALTER TABLE " + row.getString(1) + " REPLICA IDENTITY FULL;");
+            }
+        }
+    }
+
+    private void rows(String table) throws SQLException {
+        try (ResultSet row = statement.executeQuery("SELECT * FROM " + table)) {
+            while (row.next()) {
+                List<String> values = new ArrayList<>();
+                for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                    values.add(literal(row, i));
+                }
+                lines.add("INSERT INTO " + table + " VALUES (" + String.join(", ", values) + ");");
+            }
+        }
+    }
+
+    private String literal(ResultSet row, int column) throws SQLException {
+        Object value = row.getObject(column);
+        if (value == null || value instanceof Number || value instanceof Boolean) {
+            return String.valueOf(value).toUpperCase(Locale.ROOT);
+        }
+        if (row.getMetaData().getColumnName(column).equalsIgnoreCase("payload")) {
+            return (database.equals("postgresql") ? "'\\x" : "X'") + HexFormat.of().formatHex(row.getBytes(column)) + "'";
+        }
+        String text = row.getString(column).replace("'", "''");
+        return "'" + (database.equals("mariadb") ? text.replace("\\", "\\\\") : text) + "'";
+    }
+
+    private void position() throws SQLException {
+        String next = database.equals("postgresql") ? "nextval('outbox_position')" : "NEXT VALUE FOR outbox_position";
+        try (ResultSet row = statement.executeQuery("SELECT " + next)) {
+            row.next();
+            lines.add("ALTER SEQUENCE outbox_position RESTART WITH " + row.getLong(1) + ";");
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package org.eeoutbox.jpa.capture;
+
+import java.sql.Connection;
+import java.util.List;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.store.Schema;
+
+/** Capture on a plain connection, for tests in other packages. */
+public final class DirectCapture {
+
+    private DirectCapture() {}
+
+    public static void append(Connection connection, Schema schema, int shards, OutboxMessage message) {
+        new EventWriter(new TransactionSql.ByConnection(connection), schema)
+                .write(List.of(PendingEvent.of(message, message.channel().orElseThrow(), shards, TraceContext.NONE)));
+    }
+}

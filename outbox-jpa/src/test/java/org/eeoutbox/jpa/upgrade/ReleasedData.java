@@ -1,0 +1,109 @@
+package org.eeoutbox.jpa.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.format.DateTimeFormatter.BASIC_ISO_DATE;
+import static java.time.format.DateTimeFormatter.ISO_LOCAL_DATE;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+
+/**
+ * What the first release stored in one database; see compatibility/data. All dates are moved so that it was written three
+ * calendar days ago, whenever the tests run.
+ */
+final class ReleasedData {
+
+    /** A date by itself, or in the name of a partition. */
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|(?<=outbox_published_p)\\d{8}");
+
+    private final String script;
+    private final Map<UUID, JsonObject> captured = new HashMap<>();
+
+    ReleasedData(String database) throws IOException {
+        String path = "/released/b4be424/" + database;
+        String dump = resource(path + ".sql");
+        LocalDate recorded = LocalDate.parse(
+                DATE.matcher(dump).results().findFirst().orElseThrow().group());
+        long days =
+                ChronoUnit.DAYS.between(recorded, LocalDate.now(ZoneOffset.UTC).minusDays(3));
+        script = ddl(database + "/v1.sql") + ddl(database + "/v2.sql") + shift(dump, days);
+        for (String line : shift(resource(path + ".jsonl"), days).lines().toList()) {
+            try (JsonReader reader = Json.createReader(new StringReader(line))) {
+                JsonObject event = reader.readObject();
+                captured.put(UUID.fromString(event.getString("id")), event);
+            }
+        }
+    }
+
+    /** Fills an empty database, without any of the product's code. */
+    void restore(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (String sql : script.replaceAll("(?m)^--.*\n", "").strip().split(";\n", -1)) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    Set<UUID> eventIds() {
+        return captured.keySet();
+    }
+
+    /** Compares an event with what the release was given to store. */
+    void assertUnchanged(OutboxEvent event) {
+        assertThat(captured).containsKey(event.id());
+        JsonObject expected = captured.get(event.id());
+        OutboxMessage message = event.message();
+        assertThat(event.channel()).isEqualTo(expected.getString("channel"));
+        assertThat(message.aggregateType()).isEqualTo(expected.getString("aggregateType"));
+        assertThat(message.aggregateId()).isEqualTo(expected.getString("aggregateId"));
+        assertThat(message.type()).isEqualTo(expected.getString("type"));
+        assertThat(message.version()).isEqualTo(expected.getInt("version"));
+        assertThat(message.contentType()).isEqualTo(expected.getString("contentType"));
+        assertThat(Json.createObjectBuilder(message.headers()).build()).isEqualTo(expected.getJsonObject("headers"));
+        assertThat(message.payload().map(HexFormat.of()::formatHex).orElse("tombstone"))
+                .isEqualTo(expected.getString("payload"));
+        assertThat(event.occurredAt())
+                .isCloseTo(Instant.parse(expected.getString("occurredAt")), within(1, ChronoUnit.MICROS));
+    }
+
+    static String ddl(String script) throws IOException {
+        return resource("/META-INF/outbox/ddl/" + script);
+    }
+
+    private static String shift(String text, long days) {
+        return DATE.matcher(text).replaceAll(date -> {
+            DateTimeFormatter format = date.group().contains("-") ? ISO_LOCAL_DATE : BASIC_ISO_DATE;
+            return LocalDate.parse(date.group(), format).plusDays(days).format(format);
+        });
+    }
+
+    /** With the line ends of the repository, whatever the checkout has made of them. */
+    private static String resource(String path) throws IOException {
+        try (InputStream in = requireNonNull(ReleasedData.class.getResourceAsStream(path), path)) {
+            return new String(in.readAllBytes(), UTF_8).replace("\r\n", "\n");
+        }
+    }
+}

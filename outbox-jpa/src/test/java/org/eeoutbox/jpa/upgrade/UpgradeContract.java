@@ -1,0 +1,356 @@
+package org.eeoutbox.jpa.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.jpa.capture.DirectCapture;
+import org.eeoutbox.jpa.inbox.DirectInbox;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.retention.Retention;
+import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.PublishedArchive;
+import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Today's code carries on with the tables and rows of the first release. An aggregate's id says what state it was in. */
+abstract class UpgradeContract {
+
+    private static final int SHARDS = 8;
+    private static final String TEXT = "é 漢 🎉";
+    private static final Set<String> CHANNELS = Set.of("orders", "paused");
+    private static final Intent INTENT = Intent.because("upgrade");
+    private static final OutboxStore.Limits LIMITS = new OutboxStore.Limits(100, 1_000_000, Duration.ofMinutes(1));
+    private static final List<String> EXPIRING = List.of("published", "audit", "inbox", "inbox_sequence");
+    private static final List<String> LASTING =
+            List.of("schema", "channel", "shard", "aggregate", "event", "waiting", "blocked", "quarantine");
+
+    private final String product;
+    private ReleasedData released;
+    private DataSource database;
+    private Connection connection;
+    private Schema schema;
+    private OutboxStore store;
+    private OutboxOperations operations;
+
+    UpgradeContract(String product) {
+        this.product = product;
+    }
+
+    abstract DataSource emptyDatabase() throws SQLException;
+
+    @BeforeEach
+    void restoreAndValidate() throws Exception {
+        database = emptyDatabase();
+        connection = database.getConnection();
+        released = new ReleasedData(product);
+        released.restore(connection);
+        open(Schema.Mode.VALIDATE);
+    }
+
+    @AfterEach
+    void disconnect() throws SQLException {
+        connection.close();
+    }
+
+    @Test
+    void operatorsFindEveryEventInItsState() {
+        assertThat(counts(EXPIRING)).doesNotContainValue(0L);
+        assertThat(counts(LASTING)).doesNotContainValue(0L);
+        assertThat(Arrays.stream(EventState.values())
+                        .flatMap(state -> find(state).stream())
+                        .map(EventInfo::id))
+                .hasSameElementsAs(released.eventIds());
+        assertThat(find(EventState.WAITING))
+                .map(event -> event.aggregate().id() + " "
+                        + event.waiting().orElseThrow().reason())
+                .containsExactlyInAnyOrder(
+                        "retry retry",
+                        "retry blocked",
+                        "held blocked",
+                        "due delayed",
+                        "later delayed",
+                        "replay replay");
+        assertThat(find(EventState.QUARANTINED))
+                .map(event -> event.failure().orElseThrow())
+                .hasSize(2)
+                .containsOnly(new EventInfo.Failure(1, "Rejected", TEXT));
+    }
+
+    @Test
+    void pendingAndDueEventsArePublishedUnchangedAndInOrder() {
+        assertBacklogIsPublished();
+        assertThat(find(EventState.WAITING))
+                .map(event -> event.aggregate().id())
+                .containsExactlyInAnyOrder("held", "held", "later");
+        operations.resume("paused", INTENT);
+        assertReleased(publish(), "paused 1 after 0");
+        assertThat(find(EventState.PENDING)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatMigratesTheSchemaKeepsTheData() {
+        open(Schema.Mode.CREATE);
+        assertBacklogIsPublished();
+    }
+
+    @Test
+    void encryptedPayloadsAreReadableAfterAKeyRotation() {
+        AesGcmProtector protector = AesGcmProtector.of(new SmallRyeConfigBuilder()
+                        .withDefaultValue(
+                                AesGcmProtector.KEYS_KEY, "k2:Dw4NDAsKCQgHBgUEAwIBAA==,k1:AAECAwQFBgcICQoLDA0ODw==")
+                        .build())
+                .orElseThrow();
+        republishQuarantine();
+        replay("history");
+        assertThat(publish())
+                .map(OutboxEvent::message)
+                .filteredOn(message -> message.contentType().equals(AesGcmProtector.CONTENT_TYPE))
+                .hasSize(4)
+                .allSatisfy(
+                        message -> assertThat(protector.reveal(message.payload().orElseThrow()))
+                                .asString(UTF_8)
+                                .isEqualTo("{\"id\":\"" + message.aggregateId() + "\",\"secret\":\"" + TEXT + "\"}"));
+    }
+
+    @Test
+    void newEventsFollowTheStoredOnesInTheirSequenceAndShard() {
+        for (String id : List.of("pending", "retry", "history", "held", TEXT)) {
+            DirectCapture.append(
+                    connection,
+                    schema,
+                    SHARDS,
+                    OutboxMessage.about("order", id)
+                            .type("new")
+                            .channel("orders")
+                            .build());
+        }
+        List<OutboxEvent> published = publish();
+        assertThat(byAggregate(published))
+                .containsSequence("pending 5 after 4", "pending 6 after 5")
+                .containsSequence("retry 3 after 2", "retry 4 after 3")
+                .containsSequence(TEXT + " 1 after 0", TEXT + " 2 after 1")
+                .contains("history 4 after 3")
+                .noneMatch(event -> event.startsWith("held"));
+        assertThat(published.stream()
+                        .collect(Collectors.groupingBy(
+                                event -> event.message().aggregateId(),
+                                Collectors.mapping(OutboxEvent::shard, Collectors.toSet()))))
+                .allSatisfy((id, shards) -> assertThat(shards).as(id).hasSize(1));
+    }
+
+    @Test
+    void quarantinedEventsAreRepublishedAndUnblockTheirSuccessors() {
+        publish();
+        republishQuarantine();
+        assertReleased(publish(), "held 1 after 0", "held 2 after 1", "held 3 after 2", "skipped 2 after 1");
+        assertThat(counts(List.of("quarantine", "blocked")).values()).containsOnly(0L);
+    }
+
+    @Test
+    void historyIsReplayed() {
+        publish();
+        replay("history");
+        assertReleased(publish(), "history 1 after 0", "history 2 after 1", "history 3 after 2");
+    }
+
+    @Test
+    void storedInboxKeysStillDeduplicate() {
+        assertThat(receive(own("/shop", 7))).isEqualTo("REPEAT");
+        assertThat(List.of(
+                        own("/renamed", 7),
+                        foreign("3f2b8c1e-5d4a-4b6f-9a7c-0e1d2c3b4a59"),
+                        foreign("42"),
+                        foreign("é".repeat(255)),
+                        ReceivedEvent.of(TEXT)))
+                .map(this::receive)
+                .containsOnly("UNORDERED_DUPLICATE");
+        assertThat(receive(foreign("43"))).isEqualTo("IN_ORDER");
+    }
+
+    @Test
+    void theInboxContinuesFromItsStoredSequence() {
+        assertThat(receive(own("/shop", 6))).isEqualTo("INVERSION");
+        assertThat(receive(own("/shop", 8))).isEqualTo("IN_ORDER");
+    }
+
+    @Test
+    void retentionArchivesAndRemovesOnlyWhatHasExpired() {
+        Map<String, Long> expiring = counts(EXPIRING);
+        Map<String, Long> lasting = counts(LASTING);
+        assertThat(retain(Duration.ofDays(7))).isEmpty();
+        assertThat(counts(EXPIRING)).isEqualTo(expiring);
+
+        List<OutboxEvent> archived = retain(Duration.ofHours(1));
+        // An archive gets one partition after another, the default one last.
+        archived.sort(Comparator.comparingLong(OutboxEvent::position));
+        assertReleased(
+                archived,
+                "history 1 after 0",
+                "history 2 after 1",
+                "history 3 after 2",
+                "replay 1 after 0",
+                "skipped 1 after 0");
+        assertThat(counts(EXPIRING).values()).containsOnly(0L);
+        assertThat(counts(LASTING)).isEqualTo(lasting);
+        assertBacklogIsPublished();
+    }
+
+    private void open(Schema.Mode mode) {
+        schema = new Schema(database, mode, TableNames.DEFAULT);
+        store = new JdbcOutboxStore(database, schema, SHARDS, true);
+        store.open(CHANNELS);
+        operations = new OperationsDatabase(database, schema).as("operator");
+    }
+
+    private void assertBacklogIsPublished() {
+        assertReleased(
+                publish(),
+                "due",
+                "pending 1 after 0",
+                "pending 2 after 1",
+                "pending 3 after 2",
+                "pending 4 after 3",
+                "pending 5 after 4",
+                "replay 1 after 0",
+                "retry 1 after 0",
+                "retry 2 after 1",
+                "retry 3 after 2",
+                "skipped 3 after 1",
+                "unordered",
+                TEXT + " 1 after 0");
+    }
+
+    private void assertReleased(List<OutboxEvent> events, String... expected) {
+        assertThat(byAggregate(events)).containsExactly(expected);
+        events.forEach(released::assertUnchanged);
+    }
+
+    /** The sort is stable: each aggregate's events stay in the given order. */
+    private static List<String> byAggregate(List<OutboxEvent> events) {
+        return events.stream()
+                .sorted(Comparator.comparing(event -> event.message().aggregateId()))
+                .map(UpgradeContract::describe)
+                .toList();
+    }
+
+    private static String describe(OutboxEvent event) {
+        String id = event.message().aggregateId();
+        return event.sequence().isEmpty()
+                ? id
+                : id + " " + event.sequence().orElseThrow() + " after "
+                        + event.previousSequence().orElseThrow();
+    }
+
+    /** Claims and acks, as a relay does, until no shard has work. */
+    private List<OutboxEvent> publish() {
+        List<OutboxEvent> published = new ArrayList<>();
+        for (int round = 0; !store.pending(CHANNELS).isEmpty(); round++) {
+            assertThat(round).as("rounds of claims").isLessThan(20);
+            for (ShardId shard : store.pending(CHANNELS)) {
+                try (OutboxStore.Claim claim = store.claim(shard, LIMITS).orElseThrow()) {
+                    for (OutboxStore.Claimed claimed : claim.events()) {
+                        assertThat(claimed.fault()).isEmpty();
+                        published.add(claimed.event());
+                    }
+                    claim.settle(OutboxStore.Outcome.published(claim.events()));
+                }
+            }
+        }
+        return published;
+    }
+
+    private void republishQuarantine() {
+        operations.republish(EventCriteria.in(EventState.QUARANTINED), INTENT, progress -> {});
+    }
+
+    private void replay(String aggregateId) {
+        operations.replay(
+                EventCriteria.in(EventState.PUBLISHED).aggregateId(aggregateId).between(Instant.EPOCH, Instant.now()),
+                INTENT,
+                progress -> {});
+    }
+
+    private List<EventInfo> find(EventState state) {
+        return operations.find(EventCriteria.in(state), 100, Optional.empty()).events();
+    }
+
+    /** Runs retention with one period for all tables, and returns what it has archived. */
+    private List<OutboxEvent> retain(Duration period) {
+        List<OutboxEvent> archived = new ArrayList<>();
+        PublishedArchive archive = events -> events.forEach(published -> archived.add(published.event()));
+        new Retention(
+                        database,
+                        schema,
+                        new RetentionPeriods(period, period, period),
+                        List.of(archive),
+                        System::nanoTime)
+                .run();
+        return archived;
+    }
+
+    private String receive(ReceivedEvent event) {
+        return DirectInbox.receive(connection, schema, "billing", event);
+    }
+
+    private static ReceivedEvent own(String source, int sequence) {
+        Map<String, String> attributes = Map.ofEntries(
+                Map.entry("id", "01900000-0000-7000-8000-00000000000" + sequence),
+                Map.entry("source", source),
+                Map.entry("channel", "orders"),
+                Map.entry("aggregatetype", "order"),
+                Map.entry("subject", TEXT),
+                Map.entry("sequence", Integer.toString(sequence)),
+                Map.entry("previoussequence", Integer.toString(sequence - 1)));
+        return ReceivedEvent.ofCloudEvent(attributes::get).orElseThrow();
+    }
+
+    private static ReceivedEvent foreign(String id) {
+        return ReceivedEvent.ofCloudEvent(Map.of("source", "/payments", "id", id)::get)
+                .orElseThrow();
+    }
+
+    private Map<String, Long> counts(List<String> tables) {
+        return tables.stream().collect(Collectors.toMap(table -> table, this::count));
+    }
+
+    private long count(String table) {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM outbox_" + table)) {
+            row.next();
+            return row.getLong(1);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
