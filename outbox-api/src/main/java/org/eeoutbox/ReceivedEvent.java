@@ -13,10 +13,11 @@ import org.eeoutbox.spi.Utf8;
 /**
  * What a consumer has to know of an event to process it once and in order. Immutable.
  *
- * @param id the event's id, the same at every delivery and unique for the consumer; from 1 to {@value #MAX_ID} characters
+ * @param id the event's id, the same at every delivery and unique in its scope; from 1 to {@value #MAX_ID} characters
  * @param position where the event stands among those of its aggregate; empty if it does not say
+ * @param idScope the source within which the id, a UUID, is unique; empty if the id alone identifies the event
  */
-public record ReceivedEvent(String id, Optional<Position> position) {
+public record ReceivedEvent(String id, Optional<Position> position, Optional<String> idScope) {
 
     /** The longest id, in characters. */
     public static final int MAX_ID = 255;
@@ -61,6 +62,7 @@ public record ReceivedEvent(String id, Optional<Position> position) {
      *
      * @param id not null
      * @param position not null
+     * @param idScope not null; empty unless the id is a UUID
      * @throws OutboxMessageException if it is blank, too long, or holds what no database keeps
      * @throws NullPointerException if something is {@code null}
      */
@@ -74,6 +76,21 @@ public record ReceivedEvent(String id, Optional<Position> position) {
             throw new OutboxMessageException(
                     "An event id contains the character U+0000 or half of a surrogate pair, which databases do not keep.");
         }
+        if (requireNonNull(idScope, "idScope").isPresent()
+                && !OF_UUID.matcher(id).matches()) {
+            throw new OutboxMessageException("Only a UUID can have an id scope. Make the source a part of the id.");
+        }
+    }
+
+    /**
+     * An event that its id alone identifies.
+     *
+     * @param id not null
+     * @param position not null
+     * @throws OutboxMessageException if the id cannot be kept
+     */
+    public ReceivedEvent(String id, Optional<Position> position) {
+        this(id, position, Optional.empty());
     }
 
     private static boolean isStorable(String text) {
@@ -97,8 +114,10 @@ public record ReceivedEvent(String id, Optional<Position> position) {
      * {@code previoussequence}. Without a subject, or with a
      * sequence that is no number or a text that the inbox cannot keep, the event counts as one without an order.
      *
-     * <p>CloudEvents' ids are unique together with their source only. So an id that is no UUID, which those of the outbox
-     * are, has the source in front here.
+     * <p>CloudEvents' ids are unique together with their source only. So an id that is no UUID has the source in front
+     * here, and a UUID has it as its {@link #idScope}. The outbox's own events have no scope, so that they are still
+     * recognised after {@code outbox.source} has changed. They are those with {@code aggregatetype}, and with
+     * {@code schemaversion} or a UUID of version 7.
      *
      * @param attributes gives the value of an attribute by its bare name, such as {@code id}; {@code null} if there is
      *     none
@@ -109,7 +128,17 @@ public record ReceivedEvent(String id, Optional<Position> position) {
         String id = attributes.apply("id");
         return id == null
                 ? Optional.empty()
-                : Optional.of(new ReceivedEvent(unique(id, attributes.apply("source")), position(attributes)));
+                : Optional.of(new ReceivedEvent(
+                        unique(id, attributes.apply("source")), position(attributes), idScope(id, attributes)));
+    }
+
+    private static Optional<String> idScope(String id, UnaryOperator<String> attributes) {
+        if (!OF_UUID.matcher(id).matches()) {
+            return Optional.empty();
+        }
+        boolean fromOutbox = attributes.apply("aggregatetype") != null
+                && (UUID.fromString(id).version() == 7 || attributes.apply("schemaversion") != null);
+        return fromOutbox ? Optional.empty() : Optional.ofNullable(attributes.apply("source"));
     }
 
     private static String unique(String id, String source) {

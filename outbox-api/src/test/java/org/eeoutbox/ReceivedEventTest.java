@@ -69,6 +69,19 @@ class ReceivedEventTest {
     }
 
     @Test
+    void onlyAForeignUuidIsScopedByItsSource() {
+        assertThat(read().idScope()).isEmpty();
+        attributes.put("id", ID.replace("-7f00", "-4f00"));
+        assertThat(read().idScope()).contains("/shop");
+        attributes.put("schemaversion", "1");
+        assertThat(read().idScope()).isEmpty();
+        attributes.put("id", ID);
+        attributes.remove("aggregatetype");
+        assertThat(read().idScope()).contains("/shop");
+        assertThat(read().id()).isEqualTo(ID);
+    }
+
+    @Test
     void withoutAnIdThereIsNoEvent() {
         attributes.remove("id");
         assertThat(ReceivedEvent.ofCloudEvent(attributes::get)).isEmpty();

@@ -142,10 +142,10 @@ public class TransactionalInbox implements Inbox {
     private Arrival receive(Delivery<?> delivery) {
         ReceivedEvent event = delivery.event();
         try {
-            InboxTable table = table(delivery);
-            return event.position().isPresent() && settings.order(delivery.consumer()) != OrderPolicy.IGNORE
-                    ? table.receive(event, event.position().get())
-                    : table.receive(event);
+            return InboxKeys.receive(
+                    table(delivery),
+                    event,
+                    event.position().filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE));
         } catch (PersistenceException e) {
             throw new OutboxStoreException(
                     "The inbox could not take note of event " + event.id() + " for the consumer '" + delivery.consumer()

@@ -9,7 +9,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /** What the inbox must do on every database: each effect once, whoever brings the event, and whatever fails. */
 abstract class InboxContract {
 
+    private static final String SHARED_ID = "019aa3c5-1d2e-7f00-8000-0123456789ab";
     private static final int THREADS = 64;
     private static final int AGGREGATES = 200;
     private static final int EVENTS = 10_000;
@@ -163,6 +166,51 @@ abstract class InboxContract {
                 .isEqualTo(Arrival.GAP);
     }
 
+    @Test
+    void oneUuidFromTwoSourcesIsTwoEventsWithSeparateSequences() throws SQLException {
+        ReceivedEvent payment = cloudEvent("/payments", Map.of("subject", "o", "sequence", "9"));
+        ReceivedEvent shipment = cloudEvent("/shipping", Map.of("subject", "o", "sequence", "1"));
+        assertThat(arrival("c", payment)).isEqualTo(Arrival.IN_ORDER);
+        assertThat(arrival("c", shipment)).isEqualTo(Arrival.IN_ORDER);
+        assertThat(arrival("c", payment)).isEqualTo(Arrival.REPEAT);
+        assertThat(arrival("c", shipment)).isEqualTo(Arrival.REPEAT);
+        assertThat(arrival("c", ReceivedEvent.of(SHARED_ID)))
+                .as("on an older node")
+                .isEqualTo(Arrival.UNORDERED_DUPLICATE);
+    }
+
+    @Test
+    void aKeyOfAnOlderReleaseMatchesEverySource() throws SQLException {
+        execute("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('c', '" + SHARED_ID + "')");
+        for (String source : List.of("/shipping", "/payments", "/shipping")) {
+            assertThat(arrival("c", cloudEvent(source, Map.of()))).isEqualTo(Arrival.UNORDERED_DUPLICATE);
+        }
+    }
+
+    @Test
+    void anOutboxEventIsADuplicateAfterItsSourceChanged() throws SQLException {
+        Map<String, String> relayAndDebezium = Map.of("aggregatetype", "order", "schemaversion", "1");
+        assertThat(arrival("c", cloudEvent("/outbox", relayAndDebezium))).isEqualTo(Arrival.IN_ORDER);
+        assertThat(arrival("c", cloudEvent("/shop", relayAndDebezium))).isEqualTo(Arrival.UNORDERED_DUPLICATE);
+    }
+
+    @Test
+    void aSecondSourceIsProcessedByATransactionThatBeganBeforeTheFirst() throws SQLException {
+        try (Connection early = begin()) {
+            execute(early, "SELECT COUNT(*) FROM outbox_inbox_sequence");
+            arrival("c", cloudEvent("/payments", Map.of()));
+            arrival("c", cloudEvent("/payments", Map.of()));
+            assertThat(receive(early, "c", cloudEvent("/shipping", Map.of()))).isEqualTo(Arrival.IN_ORDER);
+            early.commit();
+        }
+    }
+
+    private static ReceivedEvent cloudEvent(String source, Map<String, String> extensions) {
+        Map<String, String> attributes = new HashMap<>(extensions);
+        attributes.putAll(Map.of("id", SHARED_ID, "source", source));
+        return ReceivedEvent.ofCloudEvent(attributes::get).orElseThrow();
+    }
+
     private void miss(String consumer, ReceivedEvent event) throws SQLException {
         try (Connection connection = begin()) {
             table(connection, consumer).miss(event.position().orElseThrow());
@@ -273,10 +321,7 @@ abstract class InboxContract {
     }
 
     private Arrival receive(Connection connection, String consumer, ReceivedEvent event) {
-        InboxTable table = table(connection, consumer);
-        return event.position().isPresent()
-                ? table.receive(event, event.position().get())
-                : table.receive(event);
+        return InboxKeys.receive(table(connection, consumer), event, event.position());
     }
 
     private InboxTable table(Connection connection, String consumer) {
