@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxConfigurationException;
@@ -53,16 +52,24 @@ public class IdempotentInterceptor {
         if (method.takesMessage()) {
             return acknowledged(call, method);
         }
-        ReceivedEvent event = identified(method, () -> method.event(call.getParameters()));
+        Object[] arguments = call.getParameters();
         Object[] result = {call.getMethod().getReturnType() == Optional.class ? Optional.empty() : null};
-        inbox.process(event, method.consumer(), () -> result[0] = call.proceed());
+        try {
+            inbox.process(prepare(call, method), method.consumer(), () -> result[0] = call.proceed());
+        } finally {
+            // A retry starts from what the connector passed.
+            call.setParameters(arguments);
+        }
         return result[0];
     }
 
-    /** What has no id never comes to the inbox, and is a failure of the consumer's all the same. */
-    private ReceivedEvent identified(IdempotentMethod method, Supplier<ReceivedEvent> event) {
+    /** Identifies the event and sets the method's arguments. A failure here counts as the consumer's. */
+    private ReceivedEvent prepare(InvocationContext call, IdempotentMethod method) {
         try {
-            return event.get();
+            IdempotentMethod.Delivery delivery = method.delivery(
+                    call.getParameters(), call.getTarget().getClass().getClassLoader());
+            call.setParameters(delivery.arguments().toArray());
+            return delivery.event();
         } catch (RuntimeException e) {
             deliveries.add(method.consumer(), Kind.FAILED);
             throw e;
@@ -74,10 +81,7 @@ public class IdempotentInterceptor {
         Object[] arguments = call.getParameters();
         IncomingMessage message = IncomingMessage.of(method.carrier(arguments));
         try {
-            ClassLoader application = call.getTarget().getClass().getClassLoader();
-            ReceivedEvent event =
-                    identified(method, () -> message.event(application).orElseThrow(method::withoutId));
-            call.setParameters(method.replaceCarrier(arguments, message.withoutAcknowledgment()));
+            ReceivedEvent event = prepare(call, method);
             // Of a bean's own transaction, which ends after this, nobody would know in time whether it commits.
             ownTransaction.apart(
                     () -> inbox.process(event, method.consumer(), () -> requireComplete(method, call.proceed())));

@@ -1,9 +1,12 @@
 package org.eeoutbox.jpa.inbox;
 
+import static org.eeoutbox.jpa.inbox.Reflection.is;
+
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.EventId;
 import org.eeoutbox.Idempotent;
@@ -19,7 +23,6 @@ import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.spi.EventClasses;
 
 /** A method with {@link Idempotent}, checked: where its event's id comes from, and what it may return. Immutable. */
 final class IdempotentMethod {
@@ -35,11 +38,15 @@ final class IdempotentMethod {
     private final Method method;
     private final String consumer;
     private final int carrier;
+    private final int[] withHeaders;
 
     private IdempotentMethod(Method method, String consumer, int carrier) {
         this.method = method;
         this.consumer = consumer;
         this.carrier = carrier;
+        this.withHeaders = IntStream.range(0, method.getParameterCount())
+                .filter(i -> Headers.areIn(method.getParameterTypes()[i]))
+                .toArray();
     }
 
     /**
@@ -56,6 +63,7 @@ final class IdempotentMethod {
         checkInterception(method);
         checkConsumer(method, marker.value());
         IdempotentMethod checked = new IdempotentMethod(method, marker.value(), carrier(method));
+        checked.checkMessageParameter();
         checked.checkReturnType();
         checked.checkMessaging();
         return checked;
@@ -100,6 +108,15 @@ final class IdempotentMethod {
                 method,
                 "has no parameter from which the event's id can be got. Add one: a Message, a Kafka ConsumerRecord, the"
                         + " metadata of the connector, or the id itself as a String or UUID marked with @EventId");
+    }
+
+    private void checkMessageParameter() {
+        if (!channels().isEmpty()
+                && method.getParameterCount() > 1
+                && Arrays.stream(method.getParameterTypes()).anyMatch(type -> is(type, MESSAGE))) {
+            throw problem(
+                    method, "takes a Message and other parameters, which no connector passes. Take only the Message");
+        }
     }
 
     private void checkReturnType() {
@@ -171,12 +188,7 @@ final class IdempotentMethod {
         }
     }
 
-    private static boolean is(Class<?> type, String name) {
-        return EventClasses.hierarchy(type).stream()
-                .anyMatch(each -> each.getName().equals(name));
-    }
-
-    private static OutboxConfigurationException problem(Method method, String what) {
+    static OutboxConfigurationException problem(Method method, String what) {
         return new OutboxConfigurationException("The @Idempotent method "
                 + method.getDeclaringClass().getName() + "." + method.getName() + " " + what + ".");
     }
@@ -224,26 +236,35 @@ final class IdempotentMethod {
         return arguments[carrier];
     }
 
-    /** The arguments of a call, with something else for what carries the event. */
-    Object[] replaceCarrier(Object[] arguments, Object replacement) {
-        Object[] replaced = arguments.clone();
-        replaced[carrier] = replacement;
-        return replaced;
-    }
+    /** The event of a call, and the arguments with which the method is to be called. */
+    record Delivery(ReceivedEvent event, List<Object> arguments) {}
 
-    /** The event of a call without a message. */
-    ReceivedEvent event(Object[] arguments) {
-        Object value = carrier(arguments);
+    /** Reads the event from all arguments: one that looks like headers may be the body. */
+    Delivery delivery(Object[] arguments, ClassLoader application) {
+        List<Object> passed = Arrays.asList(arguments.clone());
         if (method.getParameters()[carrier].isAnnotationPresent(EventId.class)) {
-            if (value == null) {
-                throw withoutId();
-            }
-            return ReceivedEvent.of(value.toString());
+            Object id = Optional.ofNullable(carrier(arguments)).orElseThrow(this::withoutId);
+            return new Delivery(ReceivedEvent.of(id.toString()), passed);
         }
-        return Headers.read(value).orElseThrow(this::withoutId);
+        Type[] types = method.getGenericParameterTypes();
+        Carriers carriers;
+        if (takesMessage()) {
+            IncomingMessage message = IncomingMessage.of(carrier(arguments));
+            carriers = message.carriers(application);
+            passed.set(carrier, message.withoutAcknowledgment(carriers, types[carrier]));
+        } else {
+            carriers = new Carriers(Arrays.stream(withHeaders).mapToObj(passed::get));
+            for (int i = 0; i < arguments.length; i++) {
+                // SmallRye passes a null payload for data_base64.
+                if (arguments[i] != null || (i == 0 && !channels().isEmpty())) {
+                    passed.set(i, carriers.toBinary(arguments[i], types[i]));
+                }
+            }
+        }
+        return new Delivery(carriers.event().orElseThrow(this::withoutId), passed);
     }
 
-    OutboxMessageException withoutId() {
+    private OutboxMessageException withoutId() {
         return new OutboxMessageException(
                 "An event came without an id to "
                         + method.getDeclaringClass().getName() + "." + method.getName()

@@ -6,6 +6,7 @@ import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.interceptor.Interceptor;
 import java.lang.reflect.Method;
@@ -30,10 +31,13 @@ import org.eeoutbox.spi.ApplicationLoader;
 public class InboxExtension implements Extension {
 
     private static final Pattern ORDER_KEY = Pattern.compile("outbox\\.inbox\\.(.+)\\.order");
+    private static final Pattern MESSAGE_HOOK = Pattern.compile(
+            "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
 
     private final Map<Method, IdempotentMethod> methods = new LinkedHashMap<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private Config config;
+    private volatile boolean customized;
 
     /** For the container. */
     public InboxExtension() {}
@@ -59,9 +63,26 @@ public class InboxExtension implements Extension {
                 && !method.isSynthetic();
     }
 
+    /** Notes whether the application can change messages on their way from a connector to a method. */
+    void findHooks(@Observes ProcessBean<?> found) {
+        if (found.getBean().getTypes().stream()
+                        .anyMatch(
+                                type -> MESSAGE_HOOK.matcher(type.getTypeName()).matches())
+                && !found.getBean().getBeanClass().getName().startsWith("io.smallrye.")) {
+            customized = true;
+        }
+    }
+
     void check(@Observes AfterBeanDiscovery discovery) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(InboxExtension.class));
         attempt(this::checkConsumers);
+        for (IdempotentMethod method : methods.values()) {
+            for (String channel : method.channels()) {
+                attempt(() -> new IncomingChannel(channel, config)
+                        .check(method, customized)
+                        .forEach(InboxLog::warn));
+            }
+        }
         attempt(() -> RetentionAdvice.of(config));
         for (String key : config.getPropertyNames()) {
             Matcher order = ORDER_KEY.matcher(key);

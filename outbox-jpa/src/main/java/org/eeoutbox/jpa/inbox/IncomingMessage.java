@@ -5,6 +5,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +16,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
-import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.spi.EventClasses;
 
 /**
@@ -35,8 +36,6 @@ record IncomingMessage(Message<?> message) {
             "getAckWithMetadata", (Function<Object, CompletionStage<Void>>) metadata -> DONE,
             "getNackWithMetadata", (BiFunction<Throwable, Object, CompletionStage<Void>>) (reason, metadata) -> DONE);
 
-    private static final String RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
-
     static IncomingMessage of(Object message) {
         return new IncomingMessage((Message<?>) message);
     }
@@ -46,14 +45,15 @@ record IncomingMessage(Message<?> message) {
      *
      * @param application sees the classes that a connector of the application uses
      */
-    Optional<ReceivedEvent> event(ClassLoader application) {
-        for (Object metadata : metadata()) {
-            Optional<ReceivedEvent> event = Headers.read(metadata);
-            if (event.isPresent()) {
-                return event;
-            }
+    Carriers carriers(ClassLoader application) {
+        List<Object> parts = new ArrayList<>();
+        metadata().forEach(parts::add);
+        boolean hasMetadata = parts.stream().anyMatch(part -> Headers.isAuthoritative(part.getClass()));
+        parts.add(message.getPayload());
+        if (!hasMetadata) {
+            wrapped(application).ifPresent(parts::add);
         }
-        return Headers.read(message.getPayload()).or(() -> wrapped(application).flatMap(Headers::read));
+        return new Carriers(parts.stream());
     }
 
     /** The specification's own message has none. */
@@ -68,14 +68,15 @@ record IncomingMessage(Message<?> message) {
 
     private Optional<Object> wrapped(ClassLoader application) {
         try {
-            return Optional.ofNullable(message.unwrap(Class.forName(RECORD, false, application)));
+            return Optional.ofNullable(message.unwrap(Class.forName(KafkaReader.RECORD, false, application)));
         } catch (ClassNotFoundException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    /** The same message, but whatever is said to it does nothing. */
-    Object withoutAcknowledgment() {
+    /** The same message, but whatever is said to it does nothing, and its payload is that of binary mode. */
+    Object withoutAcknowledgment(Carriers carriers, Type declared) {
+        Object payload = carriers.toBinary(message.getPayload(), Reflection.payloadType(declared));
         Class<?>[] interfaces = EventClasses.hierarchy(message.getClass()).stream()
                 .filter(type -> type.isInterface() && Modifier.isPublic(type.getModifiers()))
                 .toArray(Class<?>[]::new);
@@ -85,7 +86,7 @@ record IncomingMessage(Message<?> message) {
                 return silent;
             }
             try {
-                return method.invoke(message, arguments);
+                return method.getName().equals("getPayload") ? payload : method.invoke(message, arguments);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }

@@ -1,8 +1,8 @@
 package org.eeoutbox.jpa.inbox;
 
-import java.util.Locale;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
 
 /** What happens to an event that comes out of its aggregate's order. */
 enum OrderPolicy {
@@ -20,14 +20,6 @@ enum OrderPolicy {
      */
     static OrderPolicy of(Config config, String consumer) {
         String key = "outbox.inbox." + consumer + ".order";
-        String value = config.getOptionalValue(key, String.class).orElse("warn");
-        return switch (value.strip().toLowerCase(Locale.ROOT)) {
-            case "warn" -> WARN;
-            case "reject" -> REJECT;
-            case "ignore" -> IGNORE;
-            default ->
-                throw new OutboxConfigurationException(
-                        key + " is '" + value + "'; it must be 'warn', 'reject' or 'ignore'.");
-        };
+        return new ConfigReader(config).choice(key, WARN, "'warn', 'reject' or 'ignore'");
     }
 }

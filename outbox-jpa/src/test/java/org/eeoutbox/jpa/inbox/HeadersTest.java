@@ -67,6 +67,44 @@ class HeadersTest {
     }
 
     @Test
+    void theAttributesOfAmqpWinOverOtherHeaders() {
+        for (String prefix : List.of("cloudEvents:", "cloudEvents_")) {
+            JsonObject properties =
+                    new JsonObject().put("ce-id", "req-1").put("ce_id", "req-2").put("cloudEvents_id", "req-3");
+            prefixed(prefix).forEach(properties::put);
+            AmqpMessage message = proxy(AmqpMessage.class, Map.of("applicationProperties", properties));
+            assertThat(Headers.read(new IncomingAmqpMetadata(message))).contains(EVENT);
+        }
+    }
+
+    @Test
+    void theAttributesOfOtherTransportsWinOverOtherHeaders() {
+        ConsumerRecord<String, String> kafkaRecord = kafkaRecord();
+        for (String name : List.of("ce-id", "cloudEvents:id", "cloudEvents_id")) {
+            kafkaRecord.headers().add(name, "req-1".getBytes(StandardCharsets.UTF_8));
+        }
+        assertThat(Headers.read(kafkaRecord)).contains(EVENT);
+        for (String prefix : List.of("ce_", "cloudEvents:")) {
+            Map<String, String> headers = prefixed(prefix);
+            headers.putAll(Map.of("ce-id", "req-1", "cloudEvents_id", "req-2"));
+            assertThat(Headers.read(headers)).contains(EVENT);
+            Object lenientJms = Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {jakarta.jms.Message.class},
+                    (proxy, method, arguments) -> headers.get(arguments[0]));
+            assertThat(Headers.read(lenientJms)).contains(EVENT);
+        }
+    }
+
+    @Test
+    void ofAnApplicationsOwnWrapper() {
+        assertThat(Headers.read(new Wrapper(prefixed("ce-")))).contains(EVENT);
+        assertThat(Headers.read(new Wrapper(null))).isEmpty();
+    }
+
+    public record Wrapper(Map<String, String> headers) {}
+
+    @Test
     void ofAJmsMessage() {
         assertThat(Headers.areIn(jakarta.jms.Message.class)).isTrue();
         assertThat(Headers.areIn(IncomingJmsMessageMetadata.class)).isTrue();
@@ -94,20 +132,27 @@ class HeadersTest {
     @Test
     void ofAMessageInMemory() {
         Message<String> message = Message.of("payload", Metadata.of("something else", EVENT));
-        assertThat(IncomingMessage.of(message).event(getClass().getClassLoader()))
+        assertThat(IncomingMessage.of(message)
+                        .carriers(getClass().getClassLoader())
+                        .event())
                 .contains(EVENT);
         message = Message.of("payload", Metadata.of(prefixed("ce_")));
-        assertThat(IncomingMessage.of(message).event(getClass().getClassLoader()))
+        assertThat(IncomingMessage.of(message)
+                        .carriers(getClass().getClassLoader())
+                        .event())
                 .contains(EVENT);
     }
 
     @Test
     void ofAMessageAroundAKafkaRecord() {
         assertThat(IncomingMessage.of(Message.of(kafkaRecord()))
-                        .event(getClass().getClassLoader()))
+                        .carriers(getClass().getClassLoader())
+                        .event())
                 .contains(EVENT);
         Message<?> wrapping = proxy(Message.class, Map.of("unwrap", kafkaRecord(), "getMetadata", Metadata.empty()));
-        assertThat(IncomingMessage.of(wrapping).event(getClass().getClassLoader()))
+        assertThat(IncomingMessage.of(wrapping)
+                        .carriers(getClass().getClassLoader())
+                        .event())
                 .contains(EVENT);
     }
 
@@ -119,7 +164,9 @@ class HeadersTest {
         assertThat(Headers.read("payload")).isEmpty();
         assertThat(Headers.areIn(String.class)).isFalse();
         assertThat(Headers.areIn(HasProperties.class)).isFalse();
-        assertThat(IncomingMessage.of(Message.of("payload")).event(getClass().getClassLoader()))
+        assertThat(IncomingMessage.of(Message.of("payload"))
+                        .carriers(getClass().getClassLoader())
+                        .event())
                 .isEmpty();
     }
 

@@ -118,6 +118,10 @@ class IdempotentMethodTest {
         @Idempotent("c")
         CompletionStage<Void> again(Message<String> message);
 
+        @Incoming("in")
+        @Idempotent("c")
+        CompletionStage<Void> both(Message<String> message, IncomingKafkaRecordMetadata<?, ?> metadata);
+
         @Idempotent("c")
         private void hidden(@EventId String id) {}
 
@@ -146,6 +150,7 @@ class IdempotentMethodTest {
             elsewhere | is @Asynchronous, so events would be acknowledged before their transactions end
             within   | takes a Message and is @Transactional, so messages would be acknowledged before
             again    | takes a Message and is @Retry, which never hears of a failure
+            both     | takes a Message and other parameters
             hidden   | is private, so the inbox would never be asked
             shared   | is static, so the inbox would never be asked
             """)
@@ -160,16 +165,15 @@ class IdempotentMethodTest {
     void theMarkedParameterGoesBeforeOthers() {
         UUID id = UUID.randomUUID();
         Object[] arguments = {Map.of("ce_id", "other"), id};
-        assertThat(of(Served.class, "byUuid").event(arguments)).isEqualTo(ReceivedEvent.of(id.toString()));
+        assertThat(event("byUuid", arguments)).isEqualTo(ReceivedEvent.of(id.toString()));
     }
 
     @Test
     void aCallWithoutAnIdIsRefused() {
-        assertThatThrownBy(() -> of(Served.class, "byText").event(new Object[] {1, null}))
+        assertThatThrownBy(() -> event("byText", new Object[] {1, null}))
                 .isInstanceOf(OutboxMessageException.class)
                 .hasMessageContaining("byText");
-        assertThatThrownBy(() -> of(Served.class, "record")
-                        .event(new Object[] {new ConsumerRecord<>("orders", 0, 0, "key", "value")}))
+        assertThatThrownBy(() -> event("record", new Object[] {new ConsumerRecord<>("orders", 0, 0, "key", "value")}))
                 .isInstanceOf(OutboxMessageException.class);
     }
 
@@ -178,6 +182,12 @@ class IdempotentMethodTest {
         assertThat(of(Served.class, "message").channels()).containsExactly("in", "other");
         assertThat(of(Served.class, "record").channels()).containsExactly("in");
         assertThat(of(Served.class, "event").channels()).isEqualTo(java.util.Set.of());
+    }
+
+    private static ReceivedEvent event(String name, Object[] arguments) {
+        return of(Served.class, name)
+                .delivery(arguments, Served.class.getClassLoader())
+                .event();
     }
 
     private static IdempotentMethod of(Class<?> type, String name) {

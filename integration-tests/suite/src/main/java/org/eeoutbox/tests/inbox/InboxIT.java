@@ -3,6 +3,7 @@ package org.eeoutbox.tests.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
@@ -35,6 +36,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.Inbox.Outcome;
@@ -115,6 +117,78 @@ class InboxIT {
         assertThat(count("SELECT last_sequence FROM outbox_inbox_sequence WHERE consumer = 'billing'"
                         + " AND aggregatetype = 'sale' AND aggregateid = '" + sale + "' AND source = '/sales#sales'"))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void oneUuidFromTwoSourcesHasTwoEffects() {
+        String id = unique();
+        List<String> effects = new ArrayList<>();
+        for (String source : List.of("/payments", "/shipping", "/payments", "/shipping")) {
+            ReceivedEvent event = ReceivedEvent.ofCloudEvent(Map.of("id", id, "source", source)::get)
+                    .orElseThrow();
+            inbox.process(event, "sources", () -> effects.add(source));
+        }
+        assertThat(effects).containsExactly("/payments", "/shipping");
+    }
+
+    @Test
+    void aMessageConsumerHandlesBothModes() throws Exception {
+        assertBothModes(TOPIC, "");
+    }
+
+    @Test
+    void theDocumentedConsumerHandlesBothModes() throws Exception {
+        assumeChannel("documented");
+        assertBothModes("documented", "paid ");
+    }
+
+    @Test
+    void aRecordConsumerWithConnectorDefaultsHandlesBothModes() throws Exception {
+        assumeChannel("defaults");
+        assertBothModes("defaults", "");
+        assertBothModes("untyped", "");
+    }
+
+    @Test
+    void aJsonBodyWithMetadataHandlesBothModes() throws Exception {
+        assumeChannel("json");
+        assertBothModes("json", "");
+    }
+
+    /** Two events, each delivered again in the other mode; a third marks the end. */
+    private void assertBothModes(String topic, String prefix) throws Exception {
+        ForeignProducer producer = new ForeignProducer(topic, "/payments");
+        List<String> ids = List.of(unique(), unique(), unique());
+        List<String> data = ids.stream().map(id -> "{\"é\":\"" + id + "\"}").toList();
+        send(producer.binary(ids.get(0), data.get(0)));
+        send(producer.structured(ids.get(0), data.get(0)));
+        send(producer.structured(ids.get(1), data.get(1)));
+        send(producer.binary(ids.get(1), data.get(1)));
+        send(producer.structured(ids.get(2), data.get(2)));
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(data).map(each -> invoices(prefix + each)).containsExactly(1, 1, 1));
+    }
+
+    @Test
+    void aDeadLetterKeepsItsBody() throws Exception {
+        assumeChannel("documented");
+        ForeignProducer producer = new ForeignProducer("documented", "/payments");
+        List<ProducerRecord<String, String>> records = List.of(
+                producer.binary(unique(), "{\"poison\": 1}"),
+                producer.structured(unique(), "{\"poison\": 2}"),
+                producer.structured(unique(), "{not JSON"));
+        for (ProducerRecord<String, String> record : records) {
+            send(record);
+        }
+        assertThat(producer.deadLetters(records.size(), PATIENCE))
+                .isEqualTo(records.stream().map(ProducerRecord::value).toList());
+    }
+
+    private static void assumeChannel(String name) {
+        String key = "mp.messaging.incoming." + name + ".connector";
+        assumeTrue(
+                ConfigProvider.getConfig().getOptionalValue(key, String.class).isPresent(), "Not on this server");
     }
 
     private static void send(ProducerRecord<String, String> record) throws Exception {

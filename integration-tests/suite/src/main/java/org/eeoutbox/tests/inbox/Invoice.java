@@ -18,7 +18,7 @@ public class Invoice {
     /** For JPA. */
     protected Invoice() {}
 
-    Invoice(String sale) {
+    public Invoice(String sale) {
         this.id = UUID.randomUUID();
         this.sale = sale;
     }

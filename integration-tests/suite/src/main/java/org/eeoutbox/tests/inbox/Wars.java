@@ -3,6 +3,7 @@ package org.eeoutbox.tests.inbox;
 import java.util.List;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
+import org.eeoutbox.tests.inbox.smallrye.KafkaConsumers;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** The consumers as an application that reads what it has published itself. */
@@ -26,9 +27,27 @@ final class Wars {
                     .config(prefix + "max-inflight-messages", "10000");
             Server.current().kafkaChannel().forEach((attribute, value) -> war.config(prefix + attribute, value));
         }
-        String prefix = "mp.messaging.incoming.sold.";
-        war.config(prefix + "topic", "sales")
-                .config(prefix + "group.id", "billing")
+        incoming(war, "sold", "sales", "billing");
+        if ("smallrye-kafka".equals(Server.current().kafkaChannel().get("connector"))) {
+            List.of("documented", "defaults", "untyped").forEach(name -> incoming(war, name, name, name));
+            war.packagesOf(KafkaConsumers.class)
+                    .config("mp.messaging.incoming.documented.cloud-events", "false")
+                    .config("mp.messaging.incoming.documented.failure-strategy", "dead-letter-queue");
+        }
+        if (Wars.class.getResource("smallrye/JsonConsumer.class") != null) {
+            incoming(war, "json", "json", "json");
+            war.config("mp.messaging.incoming.json.cloud-events", "false")
+                    .config(
+                            "mp.messaging.incoming.json.value.deserializer",
+                            KafkaConsumers.class.getPackageName() + ".JsonConsumer$JsonDeserializer");
+        }
+        return war.build();
+    }
+
+    private static void incoming(TestWar war, String channel, String topic, String group) {
+        String prefix = "mp.messaging.incoming." + channel + ".";
+        war.config(prefix + "topic", topic)
+                .config(prefix + "group.id", group)
                 .config(prefix + "auto.offset.reset", "earliest")
                 .config(prefix + "key.deserializer", "org.apache.kafka.common.serialization.StringDeserializer")
                 .config(prefix + "value.deserializer", "org.apache.kafka.common.serialization.StringDeserializer");
@@ -37,6 +56,5 @@ final class Wars {
                 war.config(prefix + attribute, value);
             }
         });
-        return war.build();
     }
 }

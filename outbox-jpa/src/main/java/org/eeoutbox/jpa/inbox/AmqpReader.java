@@ -1,0 +1,35 @@
+package org.eeoutbox.jpa.inbox;
+
+import static org.eeoutbox.jpa.inbox.Reflection.call;
+import static org.eeoutbox.jpa.inbox.Reflection.is;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the application properties in SmallRye's metadata of an AMQP 1.0 message. */
+@NullMarked
+final class AmqpReader implements HeaderReader {
+
+    private static final String METADATA = "io.smallrye.reactive.messaging.amqp.IncomingAmqpMetadata";
+
+    @Override
+    public boolean reads(Class<?> type) {
+        return is(type, METADATA);
+    }
+
+    @Override
+    public @Nullable Object header(Object carrier, String name) {
+        return call(call(carrier, "getProperties"), "getValue", name);
+    }
+
+    @Override
+    public List<String> prefixes() {
+        return List.of("cloudEvents:", "cloudEvents_", "ce_", "ce-");
+    }
+
+    @Override
+    public List<Connector> connectors() {
+        return List.of(new Connector("smallrye-amqp", List.of(), List.of(METADATA, CloudEventReader.METADATA)));
+    }
+}

@@ -1,0 +1,62 @@
+package org.eeoutbox.jpa.inbox;
+
+import static org.eeoutbox.jpa.inbox.Reflection.call;
+import static org.eeoutbox.jpa.inbox.Reflection.is;
+
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.ReceivedEvent;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The objects of one delivery that may identify its event: a method's arguments, or the parts of a message. */
+@NullMarked
+final class Carriers {
+
+    private final List<?> values;
+    private final Optional<StructuredEvent> structured;
+
+    Carriers(Stream<?> candidates) {
+        values = candidates.filter(Objects::nonNull).toList();
+        structured = values.stream()
+                .flatMap(value -> Headers.KAFKA.structured(value).stream())
+                .findFirst();
+    }
+
+    /** What the transport says comes first, so that neither a body nor another header can override it. */
+    Optional<ReceivedEvent> event() {
+        return structured
+                .flatMap(event -> ReceivedEvent.ofCloudEvent(event.attributes()::get))
+                .or(() -> first(values.stream().filter(value -> Headers.isAuthoritative(value.getClass()))))
+                .or(() -> first(values.stream()));
+    }
+
+    private static Optional<ReceivedEvent> first(Stream<?> carriers) {
+        return carriers.flatMap(carrier -> Headers.read(carrier).stream()).findFirst();
+    }
+
+    /** A payload or a record as it would be in binary mode, given the type that the consumer declares for it. */
+    @Nullable
+    Object toBinary(@Nullable Object payload, Type declared) {
+        if (structured.isEmpty()) {
+            return payload;
+        }
+        Class<?> type = Reflection.raw(declared);
+        // A consumer of SmallRye's CloudEventMetadata keeps what the connector made, provided that it fits.
+        boolean fits = type.isInstance(payload) || (type != String.class && type != byte[].class);
+        if (payload != null && is(payload.getClass(), KafkaReader.RECORD)) {
+            Class<?> valueType = Reflection.raw(Reflection.payloadType(declared));
+            return hasParsedMetadata() && valueType.isInstance(call(payload, "value"))
+                    ? payload
+                    : Headers.KAFKA.toBinary(payload, structured.get(), valueType);
+        }
+        return structured.get().isEnvelope(payload) || !fits ? structured.get().data(type) : payload;
+    }
+
+    private boolean hasParsedMetadata() {
+        return values.stream().anyMatch(value -> is(value.getClass(), CloudEventReader.METADATA));
+    }
+}

@@ -1,0 +1,29 @@
+package org.eeoutbox.jpa.inbox;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the headers of one transport. Implementations are stateless and registered in {@link Headers}. */
+@NullMarked
+interface HeaderReader {
+
+    /** Whether objects of this type carry the transport's headers. */
+    boolean reads(Class<?> type);
+
+    @Nullable
+    Object header(Object carrier, String name);
+
+    /** Prefixes of CloudEvents attributes, by priority. An application's own headers cannot use the first two. */
+    default List<String> prefixes() {
+        return List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
+    }
+
+    /** What each of the transport's connectors can pass to an {@code @Incoming} method. */
+    default List<Connector> connectors() {
+        return List.of();
+    }
+
+    /** A connector, and the names of the types with headers that it passes as the payload or as metadata. */
+    record Connector(String name, List<String> payloads, List<String> metadata) {}
+}

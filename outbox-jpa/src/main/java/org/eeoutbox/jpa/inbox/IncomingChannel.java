@@ -1,0 +1,94 @@
+package org.eeoutbox.jpa.inbox;
+
+import static org.eeoutbox.jpa.inbox.Reflection.is;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.EventId;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.spi.MessagingKeys;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks at deployment that a channel's connector passes an event id to a consumer method. */
+@NullMarked
+record IncomingChannel(String name, Config config) {
+
+    /**
+     * Returns warnings, and throws for what cannot work. In-memory channels and unknown connectors are not checked.
+     *
+     * @param customized whether the application has beans that can change a message's payload or metadata
+     */
+    List<String> check(IdempotentMethod consumer, boolean customized) {
+        Optional<HeaderReader.Connector> connector = Headers.TRANSPORTS.stream()
+                .flatMap(reader -> reader.connectors().stream())
+                .filter(each -> has("connector", each.name()))
+                .findFirst();
+        if (connector.isEmpty() || has("enabled", "false")) {
+            return List.of();
+        }
+        Method method = consumer.method();
+        List<String> warnings = new ArrayList<>();
+        boolean batch = has("batch", "true");
+        if (batch || !(consumer.takesMessage() || passesId(connector.get(), method))) {
+            OutboxConfigurationException problem = IdempotentMethod.problem(
+                    method,
+                    batch
+                            ? "handles one event per call. Set " + key("batch") + "=false"
+                            : "gets no event id from " + connector.get().name() + " on channel '" + name
+                                    + "'. Take a Message, or with SmallRye"
+                                    + " a ConsumerRecord, or the payload followed by this connector's metadata (CloudEventMetadata"
+                                    + " needs cloud-events=true)");
+            if (!customized && (batch || !mayHoldId(method.getParameterTypes()[0]))) {
+                throw problem;
+            }
+            warnings.add(
+                    problem.getMessage() + " Ignore this if your deserializer, converter or interceptor adds the id.");
+        }
+        if (!has("cloud-events", "false")
+                && (has("failure-strategy", "dead-letter-queue") || has("failure-strategy", "delayed-retry-topic"))
+                && connector.get().metadata().contains(CloudEventReader.METADATA)) {
+            warnings.add(
+                    "On channel '" + name + "' the dead letter of a structured-mode CloudEvent loses its body. Set "
+                            + key("cloud-events") + "=false.");
+        }
+        return warnings;
+    }
+
+    /** The first parameter receives the payload, and the others metadata. */
+    private boolean passesId(HeaderReader.Connector connector, Method method) {
+        boolean passes = false;
+        for (int i = 0; i < method.getParameterCount(); i++) {
+            if (method.getParameters()[i].isAnnotationPresent(EventId.class)) {
+                return i == 0;
+            }
+            Class<?> type = method.getParameterTypes()[i];
+            passes |= (i == 0 ? connector.payloads() : connector.metadata())
+                            .stream().anyMatch(each -> is(type, each))
+                    && !(is(type, CloudEventReader.METADATA) && has("cloud-events", "false"));
+        }
+        return passes;
+    }
+
+    /** A custom deserializer can copy the headers into a payload class. */
+    private static boolean mayHoldId(Class<?> payload) {
+        return Headers.areIn(payload) && Headers.transport(payload).isEmpty() && !GenericReader.isMapLike(payload);
+    }
+
+    private boolean has(String attribute, String expected) {
+        return value(key(attribute))
+                .or(() -> value(key("connector")).flatMap(each -> value(MessagingKeys.connector(each) + attribute)))
+                .filter(expected::equalsIgnoreCase)
+                .isPresent();
+    }
+
+    private Optional<String> value(String key) {
+        return config.getOptionalValue(key, String.class).map(String::strip);
+    }
+
+    private String key(String attribute) {
+        return "mp.messaging.incoming." + (name.contains(".") ? '"' + name + '"' : name) + '.' + attribute;
+    }
+}

@@ -1,0 +1,29 @@
+package org.eeoutbox.jpa.inbox;
+
+import static org.eeoutbox.jpa.inbox.Reflection.call;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the properties of a JMS message, or of SmallRye's metadata of one. */
+@NullMarked
+final class JmsReader implements HeaderReader {
+
+    @Override
+    public boolean reads(Class<?> type) {
+        return Reflection.method(type, "getStringProperty", String.class).isPresent();
+    }
+
+    @Override
+    public @Nullable Object header(Object carrier, String name) {
+        return call(carrier, "getStringProperty", name);
+    }
+
+    @Override
+    public List<Connector> connectors() {
+        String api = "io.smallrye.reactive.messaging.jms.";
+        return List.of(
+                new Connector("smallrye-jms", List.of(), List.of(api + "JmsProperties", api + "JmsMessageMetadata")));
+    }
+}

@@ -1,0 +1,93 @@
+package org.eeoutbox.jpa.inbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.jpa.inbox.Reflection.call;
+import static org.eeoutbox.jpa.inbox.Reflection.is;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads Kafka's records and headers, and SmallRye's metadata of a record. */
+@NullMarked
+final class KafkaReader implements HeaderReader {
+
+    static final String RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
+    private static final String HEADERS = "org.apache.kafka.common.header.Headers";
+    private static final String METADATA = "io.smallrye.reactive.messaging.kafka.api.KafkaMessageMetadata";
+
+    /** The accessors of a record, in the order of its constructor. */
+    private static final String COMPONENTS = "topic partition offset timestamp timestampType serializedKeySize"
+            + " serializedValueSize key value headers leaderEpoch";
+
+    @Override
+    public boolean reads(Class<?> type) {
+        return is(type, RECORD) || is(type, METADATA) || is(type, HEADERS);
+    }
+
+    @Override
+    public @Nullable Object header(Object carrier, String name) {
+        Class<?> type = carrier.getClass();
+        Object headers = is(type, HEADERS) ? carrier : call(carrier, is(type, RECORD) ? "headers" : "getHeaders");
+        return call(call(headers, "lastHeader", name), "value");
+    }
+
+    @Override
+    public List<Connector> connectors() {
+        return List.of(
+                new Connector("smallrye-kafka", List.of(RECORD), List.of(METADATA, CloudEventReader.METADATA)),
+                new Connector("liberty-kafka", List.of(), List.of()));
+    }
+
+    /** The structured-mode event in a record or its metadata. A record with an id header counts as binary mode. */
+    Optional<StructuredEvent> structured(Object carrier) {
+        Object record = is(carrier.getClass(), METADATA) ? call(carrier, "getRecord") : carrier;
+        if (record == null
+                || !is(record.getClass(), RECORD)
+                || header(record, "ce_id") != null
+                || !StructuredEvent.isContentType(Headers.text(header(record, "content-type")))) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(call(record, "value")).map(StructuredEvent::new);
+    }
+
+    /** A copy of the record in binary mode. The original stays intact for the connector's dead-letter queue. */
+    Object toBinary(Object record, StructuredEvent event, Class<?> valueType) {
+        try {
+            ClassLoader kafka = record.getClass().getClassLoader();
+            Object headers = Class.forName("org.apache.kafka.common.header.internals.RecordHeaders", true, kafka)
+                    .getConstructor(Iterable.class)
+                    .newInstance(Arrays.asList((Object[]) requireNonNull(call(call(record, "headers"), "toArray"))));
+            call(headers, "remove", "content-type");
+            event.attributes()
+                    .forEach((name, value) -> call(
+                            headers,
+                            "add",
+                            name.equals("datacontenttype") ? "content-type" : "ce_" + name,
+                            value.getBytes(UTF_8)));
+
+            List<Class<?>> types = new ArrayList<>();
+            List<@Nullable Object> values = new ArrayList<>();
+            for (String component : COMPONENTS.split(" ", -1)) {
+                Method accessor = record.getClass().getMethod(component);
+                types.add(accessor.getReturnType());
+                values.add(
+                        switch (component) {
+                            case "value" -> event.data(valueType);
+                            case "headers" -> headers;
+                            default -> accessor.invoke(record);
+                        });
+            }
+            return record.getClass()
+                    .getConstructor(types.toArray(Class<?>[]::new))
+                    .newInstance(values.toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot copy a ConsumerRecord; kafka-clients 3 or 4 is required.", e);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package org.eeoutbox.jpa.inbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import java.io.StringReader;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.eeoutbox.OutboxMessageException;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A CloudEvent in structured mode: a JSON envelope in the message's body holds the attributes and the data. */
+@NullMarked
+final class StructuredEvent {
+
+    private final Object body;
+    private final JsonObject envelope;
+
+    /** Parses a body that was deserialized as text, bytes or a JSON tree. */
+    StructuredEvent(Object body) {
+        this.body = body;
+        try {
+            envelope = parse(requireNonNull(Headers.text(body))).asJsonObject();
+        } catch (RuntimeException e) {
+            throw failure("is not a JSON object. Send one event per message, in the JSON format", e);
+        }
+    }
+
+    static boolean isContentType(@Nullable String contentType) {
+        return contentType != null && contentType.toLowerCase(Locale.ROOT).startsWith("application/cloudevents");
+    }
+
+    boolean isEnvelope(@Nullable Object payload) {
+        return body.equals(payload);
+    }
+
+    Map<String, String> attributes() {
+        Map<String, String> attributes = new HashMap<>();
+        if (envelope.containsKey("data")) {
+            attributes.put("datacontenttype", "application/json");
+        }
+        envelope.forEach((name, value) -> {
+            if (!name.equals("data") && !name.equals("data_base64") && !JsonValue.NULL.equals(value)) {
+                attributes.put(name, value instanceof JsonString text ? text.getString() : value.toString());
+            }
+        });
+        return attributes;
+    }
+
+    /** The data as text or bytes if the consumer declares so, otherwise in the form that the body has. */
+    @Nullable
+    Object data(Class<?> declared) {
+        Class<?> type = declared == String.class || declared == byte[].class ? declared : body.getClass();
+        try {
+            byte[] bytes = bytes();
+            if (bytes == null || type == byte[].class) {
+                return bytes;
+            }
+            String text = new String(bytes, UTF_8);
+            // String and Vert.x's JsonObject both have this constructor.
+            return declared.cast(
+                    JsonValue.class.isAssignableFrom(type)
+                            ? parse(text)
+                            : type.getConstructor(String.class).newInstance(text));
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            throw failure(
+                    "has data that cannot be read as " + type.getSimpleName() + ". Check its data or data_base64", e);
+        }
+    }
+
+    private byte @Nullable [] bytes() {
+        if (!JsonValue.NULL.equals(envelope.getOrDefault("data_base64", JsonValue.NULL))) {
+            return Base64.getDecoder().decode(envelope.getString("data_base64"));
+        }
+        JsonValue data = envelope.getOrDefault("data", JsonValue.NULL);
+        boolean json = envelope.getString("datacontenttype", "application/json").matches("(?i)[^;]*[/+]json\\s*(;.*)?");
+        String text = !json && data instanceof JsonString string ? string.getString() : data.toString();
+        return JsonValue.NULL.equals(data) ? null : text.getBytes(UTF_8);
+    }
+
+    private static JsonValue parse(String text) {
+        try (JsonReader reader = Json.createReader(new StringReader(text))) {
+            return reader.readValue();
+        }
+    }
+
+    private static OutboxMessageException failure(String what, Exception cause) {
+        return new OutboxMessageException(
+                "A structured-mode CloudEvent " + what + ", and deserialize it as String or byte[].", cause);
+    }
+}
