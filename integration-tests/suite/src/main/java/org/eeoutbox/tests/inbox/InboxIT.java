@@ -3,7 +3,6 @@ package org.eeoutbox.tests.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
@@ -36,7 +35,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.Inbox.Outcome;
@@ -52,6 +50,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** From the broker to an effect that happens once, in the same server and database as an outbox. */
 @ArquillianTest
@@ -137,21 +136,21 @@ class InboxIT {
     }
 
     @Test
+    @EnabledIf("hasSmallRye")
     void theDocumentedConsumerHandlesBothModes() throws Exception {
-        assumeChannel("documented");
         assertBothModes("documented", "paid ");
     }
 
     @Test
+    @EnabledIf("hasSmallRye")
     void aRecordConsumerWithConnectorDefaultsHandlesBothModes() throws Exception {
-        assumeChannel("defaults");
         assertBothModes("defaults", "");
         assertBothModes("untyped", "");
     }
 
     @Test
+    @EnabledIf("hasJsonConsumer")
     void aJsonBodyWithMetadataHandlesBothModes() throws Exception {
-        assumeChannel("json");
         assertBothModes("json", "");
     }
 
@@ -171,8 +170,8 @@ class InboxIT {
     }
 
     @Test
+    @EnabledIf("hasSmallRye")
     void aDeadLetterKeepsItsBody() throws Exception {
-        assumeChannel("documented");
         ForeignProducer producer = new ForeignProducer("documented", "/payments");
         List<ProducerRecord<String, String>> records = List.of(
                 producer.binary(unique(), "{\"poison\": 1}"),
@@ -185,10 +184,13 @@ class InboxIT {
                 .isEqualTo(records.stream().map(ProducerRecord::value).toList());
     }
 
-    private static void assumeChannel(String name) {
-        String key = "mp.messaging.incoming." + name + ".connector";
-        assumeTrue(
-                ConfigProvider.getConfig().getOptionalValue(key, String.class).isPresent(), "Not on this server");
+    /** The client decides. JUnit asks again inside the server, where the class Server is absent. */
+    static boolean hasSmallRye() {
+        return InboxIT.class.getResource("/org/eeoutbox/tests/Server.class") == null || Wars.hasSmallRye();
+    }
+
+    static boolean hasJsonConsumer() {
+        return InboxIT.class.getResource("smallrye/JsonConsumer.class") != null;
     }
 
     private static void send(ProducerRecord<String, String> record) throws Exception {

@@ -28,13 +28,13 @@ final class Wars {
             Server.current().kafkaChannel().forEach((attribute, value) -> war.config(prefix + attribute, value));
         }
         incoming(war, "sold", "sales", "billing");
-        if ("smallrye-kafka".equals(Server.current().kafkaChannel().get("connector"))) {
+        if (hasSmallRye()) {
             List.of("documented", "defaults", "untyped").forEach(name -> incoming(war, name, name, name));
             war.packagesOf(KafkaConsumers.class)
                     .config("mp.messaging.incoming.documented.cloud-events", "false")
                     .config("mp.messaging.incoming.documented.failure-strategy", "dead-letter-queue");
         }
-        if (Wars.class.getResource("smallrye/JsonConsumer.class") != null) {
+        if (InboxIT.hasJsonConsumer()) {
             incoming(war, "json", "json", "json");
             war.config("mp.messaging.incoming.json.cloud-events", "false")
                     .config(
@@ -42,6 +42,10 @@ final class Wars {
                             KafkaConsumers.class.getPackageName() + ".JsonConsumer$JsonDeserializer");
         }
         return war.build();
+    }
+
+    static boolean hasSmallRye() {
+        return "smallrye-kafka".equals(Server.current().kafkaChannel().get("connector"));
     }
 
     private static void incoming(TestWar war, String channel, String topic, String group) {
