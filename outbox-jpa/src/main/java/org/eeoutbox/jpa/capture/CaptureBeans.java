@@ -10,8 +10,11 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.persistence.Entity;
 import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -39,11 +42,11 @@ public class CaptureBeans {
     @Produces
     @Singleton
     static Protection protection(Instance<PayloadSerializer> serializers, Instance<PayloadProtector> protectors) {
+        Config config = ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class));
         return new Protection(
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
-                protectors.isUnsatisfied()
-                        ? AesGcmProtector.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)))
-                        : Optional.of(protectors.get()));
+                protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
+                new ConfigReader(config).flag(PayloadInspector.STRICT_KEY, false));
     }
 
     @Produces

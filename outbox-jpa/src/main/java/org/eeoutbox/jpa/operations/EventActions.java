@@ -10,9 +10,11 @@ import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Repair;
+import org.eeoutbox.spi.AesGcmProtector;
 
 /** What can be done with one event. Each first takes the shard's lock and then looks: another may have been faster. */
 final class EventActions {
@@ -84,6 +86,15 @@ final class EventActions {
     }
 
     static Decision repair(Session session, UUID id, Repair repair) throws SQLException {
+        if (Finder.content(session.sql(), id)
+                .filter(stored -> labelsClearTextAsEncrypted(repair, stored))
+                .isPresent()) {
+            return notDone(
+                    id,
+                    Optional.empty(),
+                    "Event " + id + " would have the content type " + AesGcmProtector.CONTENT_TYPE
+                            + " and a payload that is not encrypted. Encrypt it with AesGcmProtector.protect first.");
+        }
         Optional<Row> row = withdrawn(session, id, Optional.of(Duration.ZERO));
         if (row.isEmpty() || !isRepairable(row.get().info())) {
             return notQuarantined(session, id, row);
@@ -117,6 +128,13 @@ final class EventActions {
                         "UPDATE " + table + " SET " + String.join(", ", assignments) + " WHERE id = ?",
                         values.toArray());
         return done(row.get(), "Event " + id + " has another " + String.join(", ", changes) + ".");
+    }
+
+    private static boolean labelsClearTextAsEncrypted(Repair repair, EventContent stored) {
+        return repair.contentType().orElse(stored.contentType()).equals(AesGcmProtector.CONTENT_TYPE)
+                && (repair.payloadChanges() ? repair.payload() : stored.payload())
+                        .filter(payload -> !AesGcmProtector.isEnvelope(payload))
+                        .isPresent();
     }
 
     private static boolean waitsAlone(EventInfo event) {

@@ -32,6 +32,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.Repair;
+import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -116,6 +117,25 @@ abstract class OperationsContract {
         assertThat(content.payload().orElseThrow()).isEqualTo("a 1".getBytes(StandardCharsets.UTF_8));
         assertThat(content.headers()).contains("{damaged");
         assertThat(content).hasToString("EventContent[text/plain, 3 bytes]");
+    }
+
+    @Test
+    void clearTextIsNeverStoredUnderTheEncryptedContentType() throws SQLException {
+        UUID id = tables.quarantined(Event.of("a", 1), "x", "x").id();
+        byte[] clear = "{}".getBytes(StandardCharsets.UTF_8);
+        byte[] encrypted = AesGcmProtector.withKeys("k1:" + "A".repeat(32)).protect(clear);
+        String type = AesGcmProtector.CONTENT_TYPE;
+        assertThat(operations
+                        .repair(id, Repair.headers(Map.of()).withContentType(type), WHY)
+                        .done())
+                .isFalse();
+        assertThat(operations
+                        .repair(id, Repair.payload(encrypted).withContentType(type), WHY)
+                        .done())
+                .isTrue();
+        assertThat(operations.repair(id, Repair.payload(clear), WHY).explanation())
+                .contains("not encrypted");
+        assertThat(operations.content(id).orElseThrow().payload().orElseThrow()).isEqualTo(encrypted);
     }
 
     @Test

@@ -51,6 +51,22 @@ class ModulesTest {
             .dependOnClassesThat()
             .resideInAPackage(JPA);
 
+    /** Formatting is safe with %s only, which a rule cannot see; the retention contract covers it. */
+    @ArchTest
+    static final ArchRule nothingUsesTheDefaultLocaleOrCharset = noClasses()
+            .that()
+            .resideInAnyPackage(API)
+            .or()
+            .resideInAnyPackage(JPA, RELAY)
+            .should()
+            .callMethod(String.class, "toLowerCase")
+            .orShould()
+            .callMethod(String.class, "toUpperCase")
+            .orShould()
+            .callMethod(String.class, "getBytes")
+            .orShould()
+            .callConstructor(String.class, byte[].class);
+
     @ArchTest
     static final ArchRule noProviderIsNamed = noClasses()
             .that()

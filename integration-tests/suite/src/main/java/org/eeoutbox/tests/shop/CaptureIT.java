@@ -346,6 +346,22 @@ class CaptureIT {
     }
 
     @Test
+    void headersThatWouldExceedADefaultBrokersLimitAreRefused() throws Exception {
+        OutboxMessage message = OutboxMessage.about("a", "1")
+                .type("t")
+                .channel("orders")
+                .payload(new byte[1_000_000])
+                .header("note", "x".repeat(50_000))
+                .build();
+        transaction.begin();
+        assertThatThrownBy(() -> outbox.append(message))
+                .isInstanceOf(OutboxPayloadException.class)
+                .hasMessageContaining("headers");
+        transaction.commit();
+        assertNothing();
+    }
+
+    @Test
     void whoCatchesARefusalCommitsWithoutThatEvent() throws Exception {
         transaction.begin();
         shop.fireWithoutTransaction(new OrderPlaced("1", BigDecimal.ONE, "kept"));

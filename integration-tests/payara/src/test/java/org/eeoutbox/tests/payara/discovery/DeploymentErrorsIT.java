@@ -91,6 +91,11 @@ class DeploymentErrorsIT {
                         .classes(Faults.class));
         add("consumers", capture(unit("sound", MAPPING)).classes(FaultyConsumers.class));
         add("sensitive", capture(unit("sound", MAPPING)).classes(Secret.class));
+        add(
+                "strict",
+                capture(unit("sound", MAPPING))
+                        .config("outbox.payload.strict", "true")
+                        .classes(Fluent.class));
         add("value", capture(unit("sound", MAPPING)).config("outbox.shards", "many"));
         add("tables", capture(unit("tables", MAPPING)));
         add("index", capture(unit("no_index", MAPPING)));
@@ -122,6 +127,7 @@ class DeploymentErrorsIT {
             consumers  | FaultyConsumers.hidden is private, so the inbox would never be asked
             consumers  | are both @Idempotent("one"): of each event one of them would see nothing
             sensitive  | Secret.iban is marked @Sensitive, and nothing protects it. Set 'outbox.payload.keys'
+            strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
             tables     | The database lacks outbox_schema, outbox_event,
             index      | The database lacks outbox_event_claim. Make them as they stand in META-INF/outbox/ddl
