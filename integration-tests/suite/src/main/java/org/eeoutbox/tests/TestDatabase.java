@@ -1,12 +1,9 @@
 package org.eeoutbox.tests;
 
-import java.nio.ByteBuffer;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,23 +36,14 @@ public final class TestDatabase {
         }
     }
 
-    /** A literal to compare with an id column of the outbox. */
-    public static String literal(UUID id) {
-        return id().equals("mysql") ? "UUID_TO_BIN('" + id + "')" : "'" + id + "'";
-    }
-
     /** A literal to compare with a time column of the outbox; MariaDB and MySQL hold UTC without a zone. */
     public static String literal(Instant time) {
         String text = "'" + time + "'";
         return isPostgreSql() ? text : text.replace("Z", "");
     }
 
-    /** Reads an id column of the outbox. */
-    public static UUID uuid(ResultSet row, String column) throws SQLException {
-        if (row.getObject(column) instanceof byte[] bytes) {
-            ByteBuffer halves = ByteBuffer.wrap(bytes);
-            return new UUID(halves.getLong(), halves.getLong());
-        }
-        return UUID.fromString(row.getString(column));
+    /** An expression that selects an id column of the outbox as text. */
+    public static String uuidText(String column) {
+        return id().equals("mysql") ? "BIN_TO_UUID(" + column + ")" : column;
     }
 }

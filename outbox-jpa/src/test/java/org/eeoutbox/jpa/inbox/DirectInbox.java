@@ -13,9 +13,6 @@ public final class DirectInbox {
     /** Returns the name of the event's {@link Arrival}. */
     public static String receive(Connection connection, Schema schema, String consumer, ReceivedEvent event) {
         InboxTable table = new InboxTable(new TransactionSql.ByConnection(connection), schema, consumer);
-        return event.position()
-                .map(position -> table.receive(event, position))
-                .orElseGet(() -> table.receive(event))
-                .name();
+        return InboxKeys.receive(table, event, event.position()).name();
     }
 }

@@ -46,6 +46,7 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.tests.Lab;
+import org.eeoutbox.tests.TestDatabase;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -80,7 +81,7 @@ class InboxIT {
     static WebArchive war() throws Exception {
         try (Connection connection = Lab.database().getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE IF NOT EXISTS invoice (id uuid PRIMARY KEY, sale text)");
+            statement.execute("CREATE TABLE IF NOT EXISTS invoice (id varchar(36) PRIMARY KEY, sale text)");
         }
         send(record(EARLY, EARLY, EARLY, "1", "0"));
         return Wars.inbox();
@@ -99,7 +100,8 @@ class InboxIT {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(invoices(payload)).isEqualTo(1));
 
-        String id = text("SELECT id FROM outbox_published WHERE aggregateid = '" + sale + "'");
+        String id = text(
+                "SELECT " + TestDatabase.uuidText("id") + " FROM outbox_published WHERE aggregateid = '" + sale + "'");
         String marker = unique();
         for (int i = 0; i < 3; i++) {
             send(record(sale, payload, id, "1", "0"));
@@ -422,8 +424,7 @@ class InboxIT {
     void anAggregateWhoseEventsAreRejectedIsRemembered() throws Exception {
         String aggregate = unique();
         inbox.process(event(aggregate, 1, 0), "careful", () -> {});
-        text("UPDATE outbox_inbox_sequence SET seen_on = DATE '2026-01-01' WHERE aggregateid = '" + aggregate
-                + "' RETURNING aggregateid");
+        update("UPDATE outbox_inbox_sequence SET seen_on = DATE '2026-01-01' WHERE aggregateid = '" + aggregate + "'");
         assertThatThrownBy(() -> inbox.process(event(aggregate, 3, 2), "careful", () -> {}))
                 .isInstanceOf(OutboxOrderException.class);
         assertThat(text("SELECT seen_on FROM outbox_inbox_sequence WHERE aggregateid = '" + aggregate + "'"))
@@ -479,6 +480,13 @@ class InboxIT {
 
     private int count(String sql) throws SQLException {
         return Integer.parseInt(text(sql));
+    }
+
+    private void update(String sql) throws SQLException {
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            assertThat(statement.executeUpdate(sql)).isPositive();
+        }
     }
 
     private String text(String sql) throws SQLException {

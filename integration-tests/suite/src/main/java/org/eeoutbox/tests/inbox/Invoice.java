@@ -11,7 +11,7 @@ import java.util.UUID;
 public class Invoice {
 
     @Id
-    private UUID id;
+    private String id;
 
     private String sale;
 
@@ -19,7 +19,7 @@ public class Invoice {
     protected Invoice() {}
 
     public Invoice(String sale) {
-        this.id = UUID.randomUUID();
+        this.id = UUID.randomUUID().toString();
         this.sale = sale;
     }
 

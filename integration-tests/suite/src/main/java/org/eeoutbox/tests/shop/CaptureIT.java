@@ -398,11 +398,12 @@ class CaptureIT {
         List<Row> rows = new ArrayList<>();
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT * FROM outbox_event ORDER BY position")) {
+                ResultSet row = statement.executeQuery("SELECT e.*, " + TestDatabase.uuidText("id")
+                        + " AS id_text FROM outbox_event e ORDER BY position")) {
             while (row.next()) {
                 byte[] payload = row.getBytes("payload");
                 rows.add(new Row(
-                        TestDatabase.uuid(row, "id").toString(),
+                        row.getString("id_text"),
                         row.getString("aggregateid"),
                         row.getString("type"),
                         row.getObject("sequence", Long.class),
