@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import jakarta.json.Json;
 import jakarta.json.bind.annotation.JsonbTransient;
 import java.net.URI;
+import java.nio.CharBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,7 @@ class MappingProblemsTest {
         return Stream.of(
                 Arguments.of(new Fluent(), "[id] of " + Fluent.class.getName(), "public getters"),
                 Arguments.of(new Partly(), "[id] of " + Partly.class.getName(), "public getters"),
-                Arguments.of(new StringBuilder("s3cret"), "StringBuilder", "Use a String"),
+                Arguments.of(CharBuffer.wrap("s3cret"), "CharBuffer", "Use a String"),
                 Arguments.of(new Ignored("s3cret"), "Ignored.pin", "@JsonbTransient"),
                 Arguments.of(new WriteOnly("s3cret"), "WriteOnly.pin", "@JsonbTransient"),
                 Arguments.of(new Listed("1", "s3cret"), "Listed.pin", "@JsonbTransient"));

@@ -71,6 +71,11 @@ class DeploymentErrorsIT {
                         .persistence(persistence(unit("sound", MAPPING)))
                         .config("mp.messaging.outgoing.orders.connector", "smallrye-kafka")
                         .config("outbox.channels", "orders"));
+        add(
+                "noid",
+                outbox("sound")
+                        .config("mp.messaging.incoming.in.connector", "smallrye-kafka")
+                        .classes(BodyOnlyConsumer.class));
         add("noslot", outbox("sound").config("outbox.relay", "external"));
         add("relay", outbox("sound").config("outbox.relay", "on"));
         add(
@@ -126,6 +131,7 @@ class DeploymentErrorsIT {
             classes    | 'com.acme.Nowhere'
             consumers  | FaultyConsumers.hidden is private, so the inbox would never be asked
             consumers  | are both @Idempotent("one"): of each event one of them would see nothing
+            noid       | BodyOnlyConsumer.on gets no event id from smallrye-kafka on channel 'in'
             sensitive  | Secret.iban is marked @Sensitive, and nothing protects it. Set 'outbox.payload.keys'
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
