@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import org.eeoutbox.jpa.dialect.innodb.InnoDbDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.jspecify.annotations.NullMarked;
 
 /** MariaDB. */
@@ -62,5 +63,17 @@ public final class MariaDbDialect extends InnoDbDialect {
                         + " of transactions that fire for one aggregate at the same time all but one are rolled"
                         + " back (error 1020). Set the pool's isolation level to READ COMMITTED.")
                 : Optional.empty();
+    }
+
+    @Override
+    public int delete(Sql sql, String table, Where where) throws SQLException {
+        return deleteRange(sql, table, "PRIMARY", where);
+    }
+
+    /** Without the hint, deleting most rows of a table scans all of them and waits for uncommitted ones. */
+    @Override
+    public int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
+        String delete = "DELETE t FROM " + table + " t FORCE INDEX (" + index + ")";
+        return sql.update(delete + where.text(), where.parameters());
     }
 }

@@ -16,7 +16,6 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -86,18 +85,6 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public ClaimReader newClaimReader() {
         return new InnoDbClaimReader();
-    }
-
-    @Override
-    public int delete(Sql sql, String table, Where where) throws SQLException {
-        return deleteRange(sql, table, "PRIMARY", where);
-    }
-
-    /** Without the hint, deleting most rows of a table scans all of them and waits for uncommitted ones. */
-    @Override
-    public int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
-        String delete = "DELETE t FROM " + table + " t FORCE INDEX (" + index + ")";
-        return sql.update(delete + where.text(), where.parameters());
     }
 
     /** IGNORE would also cut values that are too long, but lengths are checked before. */
