@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.capture;
 
+import jakarta.persistence.PersistenceException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,9 +10,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;
@@ -36,7 +39,7 @@ final class EventWriter {
     private final CaptureDialect dialect;
 
     EventWriter(TransactionSql sql, Schema schema) {
-        this.sql = schema.context().through(sql);
+        this.sql = schema.captureContext().through(sql);
         this.dialect = schema.dialect();
     }
 
@@ -45,10 +48,20 @@ final class EventWriter {
      * any order (EclipseLink), and a second flush repeats them (EclipseLink) or does not come (all).
      */
     void write(List<PendingEvent> events) {
-        if (events.size() == 1 && events.get(0).message().ordered()) {
-            insertCounted(events.get(0));
-        } else {
-            insert(events, drawSequences(events));
+        try {
+            if (events.size() == 1 && events.get(0).message().ordered()) {
+                insertCounted(events.get(0));
+            } else {
+                insert(events, drawSequences(events));
+            }
+        } catch (PersistenceException e) {
+            if (SqlErrors.isConflict(e)) {
+                throw new OutboxCaptureException(
+                        "The transaction is rolled back: its outbox events could not be written because of a"
+                                + " deadlock or other lock conflict. Retry the whole transaction.",
+                        e);
+            }
+            throw e;
         }
     }
 

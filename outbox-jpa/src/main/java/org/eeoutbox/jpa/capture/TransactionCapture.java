@@ -103,6 +103,8 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         int fired = events.size();
         try {
             writer.apply(how.apply(em)).write(List.copyOf(events.subList(written, fired)));
+        } catch (OutboxCaptureException e) {
+            throw e;
         } catch (Exception | Error e) {
             throw new OutboxCaptureException(describe(e), e);
         }

@@ -1,12 +1,16 @@
 package org.eeoutbox.jpa.inbox;
 
+import jakarta.persistence.PersistenceException;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
 
 /**
@@ -22,19 +26,20 @@ final class InboxTable {
     private final String consumer;
 
     InboxTable(TransactionSql sql, Schema schema, String consumer) {
-        this.sql = schema.context().through(sql);
+        this.sql = schema.inboxContext().through(sql);
         this.dialect = schema.dialect();
         this.consumer = consumer;
     }
 
     /** Takes note of a delivery without a look at its order. */
     Arrival receive(ReceivedEvent event) {
-        return dialect.receive(sql, consumer, event.id()) ? Arrival.IN_ORDER : Arrival.UNORDERED_DUPLICATE;
+        return write(() -> dialect.receive(sql, consumer, event.id())) ? Arrival.IN_ORDER : Arrival.UNORDERED_DUPLICATE;
     }
 
     /** Takes note of a delivery and of its number; the aggregate's row stays locked until the transaction ends. */
     Arrival receive(ReceivedEvent event, Position position) {
-        InboxDialect.Receipt receipt = dialect.receiveAndAdvance(sql, event.id(), key(position), position.sequence());
+        InboxDialect.Receipt receipt =
+                write(() -> dialect.receiveAndAdvance(sql, event.id(), key(position), position.sequence()));
         return receipt.isNew() ? Arrival.ofNew(position, receipt.before()) : known(position);
     }
 
@@ -52,7 +57,7 @@ final class InboxTable {
 
     /** Raises the aggregate's sequence to at least this one, and returns the latest committed value before. */
     OptionalLong advance(Position position, long sequence) {
-        return dialect.advance(sql, key(position), sequence);
+        return write(() -> dialect.advance(sql, key(position), sequence));
     }
 
     private Arrival known(Position position) {
@@ -65,5 +70,19 @@ final class InboxTable {
 
     private SequenceKey key(Position position) {
         return new SequenceKey(consumer, position.source(), position.aggregateType(), position.aggregateId());
+    }
+
+    private <T> T write(Supplier<T> statement) {
+        try {
+            return statement.get();
+        } catch (PersistenceException e) {
+            if (SqlErrors.isConflict(e)) {
+                throw new OutboxStoreException(
+                        "A deadlock or other lock conflict rolled back the transaction of the consumer '" + consumer
+                                + "'; the event has had no effect. Retry the delivery.",
+                        e);
+            }
+            throw e;
+        }
     }
 }

@@ -30,7 +30,7 @@ public final class SqlErrors {
                 .findFirst();
     }
 
-    /** Whether a deadlock or serialization failure rolled the transaction back, so that it is safe to run again. */
+    /** Whether the transaction lost a deadlock or another lock conflict, and can be rolled back and run again. */
     public static boolean isConflict(Throwable failure) {
         return cause(failure)
                 .map(SQLException::getSQLState)

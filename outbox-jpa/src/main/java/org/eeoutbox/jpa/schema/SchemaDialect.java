@@ -2,6 +2,8 @@ package org.eeoutbox.jpa.schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
@@ -18,6 +20,12 @@ public interface SchemaDialect extends Syntax {
     /** The schema in which the connection finds an unqualified table. */
     default String schemaOf(Connection connection, String table) throws SQLException {
         return connection.getSchema();
+    }
+
+    /** The schemas that have a table of this name. A failed read of one of them must not abort the transaction. */
+    default List<String> schemasWith(Sql sql, String table) throws SQLException {
+        String query = "SELECT table_schema FROM information_schema.tables WHERE table_name IN (?, ?)";
+        return sql.strings(query, table, table.toUpperCase(Locale.ROOT));
     }
 
     /** An expression on outbox_schema that differs between the table and a copy, but not between replicas. */

@@ -43,7 +43,7 @@ public final class Schema {
     private final TableNames names;
     private volatile Dialect dialect;
     private volatile Origin origin;
-    private volatile SqlContext context;
+    private volatile Tenancy tenancy;
 
     /** What the tables are compared with, as soon as the database answers. */
     private Set<String> channels = Set.of();
@@ -112,7 +112,7 @@ public final class Schema {
                         ? new OutboxStoreException(problem.get())
                         : new OutboxConfigurationException(problem.get());
             }
-            context = new SqlContext(candidate, names);
+            tenancy = Tenancy.of(connection, candidate, names, channels);
             origin = Origin.of(connection, candidate, names);
             compareShards(connection);
             dialect = candidate;
@@ -125,7 +125,19 @@ public final class Schema {
     /** How statements reach the tables; throws as {@link #dialect()} does. */
     public SqlContext context() {
         dialect();
-        return context;
+        return tenancy.relay();
+    }
+
+    /** The same for capture. */
+    public SqlContext captureContext() {
+        dialect();
+        return tenancy.capture();
+    }
+
+    /** The same for the inbox. */
+    public SqlContext inboxContext() {
+        dialect();
+        return tenancy.inbox();
     }
 
     /** The same for the relay's data source, which is checked once by {@link #requireSame}. */
@@ -186,14 +198,14 @@ public final class Schema {
     /** Changes no number as part of an application's transaction, which may be rolled back; a relay will do it. */
     private void compareShards(Connection connection) throws SQLException {
         for (String channel : channels) {
-            int there = ShardNumbers.of(context.on(connection), channel, shards);
+            int there = ShardNumbers.of(tenancy.relay().on(connection), channel, shards);
             if (there != shards) {
                 try (Connection allowed = relay.getConnection()) {
                     origin.requireSame(allowed);
                     if (!allowed.getAutoCommit()) {
                         throw ShardNumbers.refusal(channel, there, shards);
                     }
-                    ShardNumbers.require(context.on(allowed), channel, shards);
+                    ShardNumbers.require(tenancy.relay().on(allowed), channel, shards);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.store;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxConfigurationException;
@@ -105,5 +106,14 @@ public record TableNames(String schema, String prefix) implements Names {
     @Override
     public String value(String relation) {
         return prefix + relation.substring("outbox_".length());
+    }
+
+    /** The same tables in a schema; empty if its name is not allowed. */
+    Optional<TableNames> inSchema(String name) {
+        try {
+            return Optional.of(new TableNames(name, prefix));
+        } catch (OutboxConfigurationException e) {
+            return Optional.empty();
+        }
     }
 }

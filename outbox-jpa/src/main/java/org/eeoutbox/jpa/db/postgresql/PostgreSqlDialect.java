@@ -193,6 +193,13 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
+    public List<String> schemasWith(Sql sql, String table) throws SQLException {
+        String query = "SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE relname = ?"
+                + " AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT')";
+        return sql.strings(query, table);
+    }
+
+    @Override
     public String place(Names names) {
         return "CONCAT(current_database(), ' ', tableoid)";
     }
