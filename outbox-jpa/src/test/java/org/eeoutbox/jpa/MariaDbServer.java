@@ -10,35 +10,29 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /** A MariaDB of one test class, in a time zone that is neither UTC nor the JVM's. */
-public final class MariaDbServer implements AutoCloseable {
+public final class MariaDbServer extends InnoDbServer {
 
-    private static final AtomicInteger DATABASES = new AtomicInteger();
     private static DB server;
 
-    private final String database;
-
-    private MariaDbServer(String database) {
-        this.database = database;
-    }
+    private MariaDbServer() {}
 
     /** Makes a database on a server that all tests of this JVM share, and that ends with it. */
     public static synchronized MariaDbServer start() {
         try {
+            MariaDbServer database = new MariaDbServer();
             if (server == null) {
                 server = new PatientServer(configuration());
+                // It starts without checking privileges; this turns the checks on.
+                execute(database.connect("", "root"), "FLUSH PRIVILEGES", "ALTER USER root@localhost IDENTIFIED BY ''");
             }
-            String database = "test" + DATABASES.incrementAndGet();
-            server.createDB(database);
-            return new MariaDbServer(database);
+            database.create();
+            return database;
         } catch (ManagedProcessException e) {
             throw new IllegalStateException("Cannot start MariaDB", e);
         }
@@ -59,25 +53,19 @@ public final class MariaDbServer implements AutoCloseable {
                 .build();
     }
 
-    /** An unpooled data source; every connection is new. */
-    public DataSource dataSource() {
+    @Override
+    DataSource connect(String database, String user) {
         try {
-            return new MariaDbDataSource(
-                    "jdbc:mariadb://127.0.0.1:" + server.getConfiguration().getPort() + "/" + database + "?user=root");
+            return new MariaDbDataSource("jdbc:mariadb://127.0.0.1:"
+                    + server.getConfiguration().getPort() + "/" + database + "?user=" + user);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Drops the database. */
     @Override
-    public void close() {
-        try (Connection connection = dataSource().getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("DROP DATABASE " + database);
-        } catch (SQLException e) {
-            throw new IllegalStateException("Cannot drop " + database, e);
-        }
+    String setDefaultRole(String role, String account) {
+        return "SET DEFAULT ROLE " + role + " FOR " + account;
     }
 
     /** Waits longer than its parent, which gives a busy machine half a minute. */

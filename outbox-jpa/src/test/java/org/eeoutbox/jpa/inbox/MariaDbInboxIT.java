@@ -1,11 +1,11 @@
 package org.eeoutbox.jpa.inbox;
 
-import javax.sql.DataSource;
+import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-class MariaDbInboxIT extends InboxContract {
+class MariaDbInboxIT extends InnoDbInboxContract {
 
     private static MariaDbServer mariaDb;
 
@@ -20,7 +20,7 @@ class MariaDbInboxIT extends InboxContract {
     }
 
     @Override
-    DataSource dataSource() {
-        return mariaDb.dataSource();
+    InnoDbServer server() {
+        return mariaDb;
     }
 }

@@ -301,9 +301,8 @@ abstract class BulkContract extends PendingContract {
     /** Ten thousand rows by one statement, a thousand of them at a time. */
     private void fill(String table, String columns, String values) throws SQLException {
         List<String> rows = IntStream.range(0, 10_000)
-                .mapToObj(i -> "('orders', " + i % 8 + ", " + i + ", '" + UUID.randomUUID()
-                        + "', 'order', 'a" + i % 100 + "', 'order.placed', 1, " + i
-                        + ", 'text/plain', CURRENT_TIMESTAMP, " + values + ")")
+                .mapToObj(i -> "('orders', " + i % 8 + ", " + i + ", " + tables.id() + ", 'order', 'a" + i % 100
+                        + "', 'order.placed', 1, " + i + ", 'text/plain', CURRENT_TIMESTAMP, " + values + ")")
                 .toList();
         for (int first = 0; first < rows.size(); first += 1_000) {
             tables.execute("INSERT INTO " + table + " (channel, shard, position, id, aggregatetype, aggregateid, type,"

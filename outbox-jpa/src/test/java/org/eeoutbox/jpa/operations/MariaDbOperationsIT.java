@@ -28,4 +28,9 @@ class MariaDbOperationsIT extends BulkContract {
     String waitingSessions() {
         return "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'";
     }
+
+    @Override
+    DataSource ofOperators() {
+        return mariaDb.as("outbox_operator");
+    }
 }

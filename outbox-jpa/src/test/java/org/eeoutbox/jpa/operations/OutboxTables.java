@@ -155,9 +155,7 @@ final class OutboxTables {
                 if (value == null) {
                     statement.setNull(i + 1, Types.NULL);
                 } else {
-                    statement.setObject(
-                            i + 1,
-                            value instanceof Instant time ? schema.dialect().parameter(time) : value);
+                    statement.setObject(i + 1, schema.dialect().parameter(value));
                 }
             }
             statement.executeUpdate();
@@ -180,7 +178,11 @@ final class OutboxTables {
             while (row.next()) {
                 StringBuilder text = new StringBuilder();
                 for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                    text.append(i == 1 ? "" : " ").append(row.getString(i));
+                    boolean isId = row.getMetaData().getColumnType(i) == Types.BINARY
+                            && row.getMetaData().getPrecision(i) == 16
+                            && row.getObject(i) != null;
+                    text.append(i == 1 ? "" : " ")
+                            .append(isId ? schema.dialect().uuid(row, i) : row.getString(i));
                 }
                 rows.add(text.toString());
             }
@@ -198,5 +200,10 @@ final class OutboxTables {
         }
         all.sort(null);
         return all;
+    }
+
+    /** A new id as it is written into a statement. */
+    String id() {
+        return schema.dialect().uuidParameter().replace("?", "'" + UUID.randomUUID() + "'");
     }
 }

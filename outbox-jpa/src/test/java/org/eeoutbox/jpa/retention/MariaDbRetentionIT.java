@@ -23,4 +23,9 @@ class MariaDbRetentionIT extends RetentionContract {
     DataSource dataSource() {
         return mariaDb.dataSource();
     }
+
+    @Override
+    DataSource ofRelay() {
+        return mariaDb.as("outbox_relay");
+    }
 }

@@ -48,6 +48,11 @@ abstract class RetentionContract {
 
     abstract DataSource dataSource();
 
+    /** The same database with the privileges of the relay. */
+    DataSource ofRelay() {
+        return dataSource();
+    }
+
     @BeforeEach
     void emptyTables() throws SQLException {
         schema = new Schema(dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT);
@@ -66,7 +71,7 @@ abstract class RetentionContract {
 
     Retention retention(Duration published, PublishedArchive... archives) {
         return new Retention(
-                dataSource(),
+                ofRelay(),
                 new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT),
                 new RetentionPeriods(published, Duration.ofDays(30), Duration.ofDays(3)),
                 List.of(archives),
@@ -78,8 +83,8 @@ abstract class RetentionContract {
         published(OffsetDateTime.now().minusHours(25), 2_500);
         published(OffsetDateTime.now().minusHours(23), 10);
         execute("INSERT INTO outbox_audit (id, at, actor, action, reason) VALUES"
-                + " ('00000000-0000-0000-0000-000000000001', CURRENT_TIMESTAMP, 'ada', 'discard', 'new'),"
-                + " ('00000000-0000-0000-0000-000000000002', " + time("2020-01-01T00:00:00Z") + ", 'ada',"
+                + " (" + id() + ", CURRENT_TIMESTAMP, 'ada', 'discard', 'new'),"
+                + " (" + id() + ", " + time("2020-01-01T00:00:00Z") + ", 'ada',"
                 + " 'discard', 'old')");
         execute("INSERT INTO outbox_inbox (consumer, event_id, processed_at) VALUES ('c', 'new', CURRENT_TIMESTAMP),"
                 + " ('c', 'old', " + time("2020-01-01T00:00:00Z") + ")");
@@ -133,8 +138,8 @@ abstract class RetentionContract {
                     ? ", reason"
                     : table.equals("outbox_quarantine") ? ", quarantined_at, attempts, error_kind, error" : "";
             execute("INSERT INTO " + table + " (channel, shard, position, id, aggregatetype, aggregateid, type,"
-                    + " schema_version, content_type, occurred_at" + columns + ") VALUES ('orders', 0, 1, '"
-                    + UUID.randomUUID() + "', 't', 'a', 't', 1, 'text/plain', " + old + more + ")");
+                    + " schema_version, content_type, occurred_at" + columns + ") VALUES ('orders', 0, 1, " + id()
+                    + ", 't', 'a', 't', 1, 'text/plain', " + old + more + ")");
         }
         retention(Duration.ZERO).run();
         assertThat(count("outbox_event")).isEqualTo(1);
@@ -187,7 +192,7 @@ abstract class RetentionContract {
     @Test
     void aLockedRowKeepsNoOtherTableFromBeingCleaned() throws SQLException {
         execute("INSERT INTO outbox_audit (id, at, actor, action, reason) VALUES"
-                + " ('00000000-0000-0000-0000-000000000002', " + time("2020-01-01T00:00:00Z") + ", 'ada', 'discard',"
+                + " (" + id() + ", " + time("2020-01-01T00:00:00Z") + ", 'ada', 'discard',"
                 + " 'old')");
         published(OffsetDateTime.now().minusHours(30), 20);
         try (Connection other = dataSource().getConnection()) {
@@ -272,7 +277,7 @@ abstract class RetentionContract {
                                 + " aggregatetype, aggregateid, type, schema_version, content_type, occurred_at, payload)"
                                 + " VALUES ('orders', 0, ?, 't', 'a', 't', 1, 'text/plain', CURRENT_TIMESTAMP, ?)"))) {
             for (int i = 0; i < rows; i++) {
-                insert.setObject(1, UUID.randomUUID());
+                insert.setObject(1, schema.dialect().parameter(UUID.randomUUID()));
                 insert.setBytes(2, "p".getBytes(StandardCharsets.UTF_8));
                 insert.addBatch();
             }
@@ -288,7 +293,7 @@ abstract class RetentionContract {
                                 + " published_at, payload) VALUES ('orders', 0, ?, ?, 't', 'a', 't', 1, 'text/plain', ?, ?, ?)")) {
             for (int i = 0; i < rows; i++) {
                 insert.setLong(1, i);
-                insert.setObject(2, UUID.randomUUID());
+                insert.setObject(2, schema.dialect().parameter(UUID.randomUUID()));
                 insert.setObject(3, schema.dialect().parameter(at.toInstant()));
                 insert.setObject(
                         4,
@@ -327,5 +332,10 @@ abstract class RetentionContract {
             }
         }
         return texts;
+    }
+
+    /** A new id as it is written into a statement. */
+    String id() {
+        return schema.dialect().uuidParameter().replace("?", "'" + UUID.randomUUID() + "'");
     }
 }

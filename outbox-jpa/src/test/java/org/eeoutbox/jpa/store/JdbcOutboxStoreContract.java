@@ -329,7 +329,8 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         insert("orders", 3, "a", null, "x");
         Claim claim = store.claim(SHARD, LIMITS).orElseThrow();
         claim.close();
-        execute("UPDATE outbox_event SET id = '" + UUID.randomUUID() + "'");
+        execute("UPDATE outbox_event SET id = "
+                + schema.dialect().uuidParameter().replace("?", "'" + UUID.randomUUID() + "'"));
         assertThat(store.settle(SHARD, Outcome.published(claim.events()))).isZero();
         store.settle(SHARD, new Outcome(List.of(), List.of(later(claim.events().get(0)))));
         assertThat(payloads("outbox_event")).containsExactly("x");
@@ -413,7 +414,7 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                         + " occurred_at, sequence, reason) VALUES ('orders', 3, ?, 'order', 'a', 'order.placed', 1,"
                         + " 'text/plain', CURRENT_TIMESTAMP, ?, 'blocked')"))) {
             for (int sequence = 2; sequence < 2_100; sequence++) {
-                insert.setObject(1, UUID.randomUUID());
+                insert.setObject(1, schema.dialect().parameter(UUID.randomUUID()));
                 insert.setInt(2, sequence);
                 insert.addBatch();
                 behind.add(Integer.toString(sequence));
@@ -562,7 +563,7 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                         + " schema_version, content_type, occurred_at, sequence, previous_sequence, headers,"
                         + " payload) VALUES ('orders', 3, ?, 'order', ?, 'order.placed', 7, 'text/plain', ?,"
                         + " 12, 10, ?, ?)"))) {
-            insert.setObject(1, id);
+            insert.setObject(1, schema.dialect().parameter(id));
             insert.setString(2, text.substring(0, 20));
             insert.setObject(3, schema.dialect().parameter(occurredAt));
             insert.setString(4, Headers.toColumn(java.util.Map.of("traceparent", text)));
@@ -664,7 +665,7 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                         + " ?)"))) {
             insert.setString(1, channel);
             insert.setInt(2, shard);
-            insert.setObject(3, UUID.randomUUID());
+            insert.setObject(3, schema.dialect().parameter(UUID.randomUUID()));
             insert.setString(4, aggregateId);
             insert.setObject(5, sequence, java.sql.Types.BIGINT);
             insert.setBytes(6, payload == null ? null : payload.getBytes(StandardCharsets.UTF_8));

@@ -95,6 +95,8 @@ abstract class ServerStoreContract extends JdbcOutboxStoreContract {
             assertThat(CompletableFuture.supplyAsync(() -> other.settle(SHARD, outcome)))
                     .succeedsWithin(Duration.ofSeconds(30))
                     .isEqualTo(1);
+            // Connector/J would try to roll back on close, and fail.
+            frozen.abort(Runnable::run);
         }
         assertThat(texts("SELECT aggregateid FROM outbox_published")).containsExactly("a");
     }

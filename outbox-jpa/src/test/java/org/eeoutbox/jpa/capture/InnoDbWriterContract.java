@@ -1,0 +1,76 @@
+package org.eeoutbox.jpa.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.eeoutbox.OutboxCaptureException;
+import org.eeoutbox.jpa.FirstWriterRollback;
+import org.eeoutbox.jpa.InnoDbServer;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.store.Schema;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Capture on MariaDB and MySQL. */
+abstract class InnoDbWriterContract extends WriterContract {
+
+    abstract InnoDbServer server();
+
+    @Override
+    DataSource owner() {
+        return server().dataSource();
+    }
+
+    @Override
+    DataSource application() {
+        return server().as("outbox_application");
+    }
+
+    @Override
+    void enterTenant(Connection connection) throws SQLException {
+        connection.setCatalog("acme");
+    }
+
+    @Override
+    String dropTenant() {
+        return "DROP DATABASE IF EXISTS acme";
+    }
+
+    @Test
+    void theVictimOfADeadlockOnANewCounterIsToldToRetryAndLeavesNoGap() throws Exception {
+        Schema schema = deployed(application());
+
+        List<RuntimeException> failures =
+                FirstWriterRollback.provoke(server(), connection -> write(connection, schema, message("new")));
+
+        assertThat(labels(publish(relay(schema)))).containsExactly("new:1", "new:2");
+        assertThat(failures).hasSize(1);
+        assertThat(SqlErrors.cause(failures.get(0)).map(SQLException::getErrorCode))
+                .contains(1213);
+        assertThat(failures.get(0))
+                .isInstanceOf(OutboxCaptureException.class)
+                .hasMessageContaining("Retry the whole transaction");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "outbox_application, SELECT payload FROM outbox_event",
+        "outbox_application, SELECT payload FROM outbox_published",
+        "outbox_relay, DELETE FROM outbox_quarantine",
+        "outbox_operator, DELETE FROM outbox_audit"
+    })
+    void aRoleMayNotDoTheWorkOfAnother(String role, String statement) throws SQLException {
+        DataSource source = server().as(role);
+        deployed(source);
+        try (Connection connection = source.getConnection()) {
+            assertThatThrownBy(() -> Sql.verbatim(connection).execute(statement))
+                    .hasMessageContaining("command denied");
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package org.eeoutbox.jpa.capture;
+
+import org.eeoutbox.jpa.InnoDbServer;
+import org.eeoutbox.jpa.MariaDbServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+class MariaDbWriterIT extends InnoDbWriterContract {
+
+    private static MariaDbServer mariaDb;
+
+    @BeforeAll
+    static void start() {
+        mariaDb = MariaDbServer.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        mariaDb.close();
+    }
+
+    @Override
+    InnoDbServer server() {
+        return mariaDb;
+    }
+}

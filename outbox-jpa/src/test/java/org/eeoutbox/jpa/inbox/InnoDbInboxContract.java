@@ -1,0 +1,75 @@
+package org.eeoutbox.jpa.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.jpa.FirstWriterRollback;
+import org.eeoutbox.jpa.InnoDbServer;
+import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The inbox on MariaDB and MySQL. */
+abstract class InnoDbInboxContract extends InboxContract {
+
+    private static final Position POSITION = new Position("/shop", "order", "new", 1, OptionalLong.of(0));
+
+    abstract InnoDbServer server();
+
+    @Override
+    DataSource dataSource() {
+        return server().dataSource();
+    }
+
+    /** Deliveries of one event meet at its key; those of different events meet at the aggregate's row. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theVictimOfADeadlockOnANewKeyIsToldToRetry(boolean sameEvent) throws Exception {
+        Schema schema = new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT);
+        List<Arrival> arrivals = new CopyOnWriteArrayList<>();
+
+        List<RuntimeException> failures = FirstWriterRollback.provoke(server(), connection -> {
+            ReceivedEvent event =
+                    ReceivedEvent.of(sameEvent ? "one" : UUID.randomUUID().toString());
+            arrivals.add(new InboxTable(new TransactionSql.ByConnection(connection), schema, "billing")
+                    .receive(event, POSITION));
+        });
+
+        assertThat(arrivals).extracting(Arrival::isDuplicate).containsExactly(false, false, sameEvent);
+        assertThat(failures).hasSize(1);
+        assertThat(SqlErrors.cause(failures.get(0)).map(SQLException::getErrorCode))
+                .contains(1213);
+        assertThat(failures.get(0)).isInstanceOf(OutboxStoreException.class).hasMessageContaining("Retry the delivery");
+    }
+
+    @Test
+    void anOldSnapshotDoesNotHideTheLatestSequence() throws SQLException {
+        Schema schema = new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT);
+        try (Connection old = dataSource().getConnection();
+                Connection other = dataSource().getConnection()) {
+            old.setAutoCommit(false);
+            assertThat(Sql.verbatim(old).exists("SELECT 1 FROM outbox_inbox_sequence"))
+                    .isFalse();
+            InboxTable ahead = new InboxTable(new TransactionSql.ByConnection(other), schema, "billing");
+            ahead.advance(POSITION, 7);
+            ahead.advance(POSITION, 7);
+
+            InboxTable behind = new InboxTable(new TransactionSql.ByConnection(old), schema, "billing");
+            assertThat(behind.advance(POSITION, 3)).hasValue(7);
+        }
+    }
+}

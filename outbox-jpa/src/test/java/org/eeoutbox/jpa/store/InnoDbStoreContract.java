@@ -1,0 +1,63 @@
+package org.eeoutbox.jpa.store;
+
+import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.InnoDbServer;
+import org.eeoutbox.jpa.jdbc.Sql;
+
+/** What the store must do on MariaDB and MySQL. */
+abstract class InnoDbStoreContract extends ServerStoreContract {
+
+    abstract InnoDbServer server();
+
+    /** A named schema is a database of its own, and the server is shared. */
+    static void close(InnoDbServer server) throws SQLException {
+        try (server;
+                Connection connection = server.dataSource().getConnection()) {
+            Sql.verbatim(connection).execute("DROP DATABASE IF EXISTS Sales");
+            Sql.verbatim(connection).execute("DROP DATABASE IF EXISTS `Order`");
+        }
+    }
+
+    @Override
+    DataSource dataSource() {
+        return server().dataSource();
+    }
+
+    /** The roles script has the default names. */
+    @Override
+    DataSource ofRelay() {
+        return names().areDefault() ? server().as("outbox_relay") : dataSource();
+    }
+
+    @Override
+    void endIdleTransactions() {
+        AtomicBoolean found = new AtomicBoolean();
+        // What the server tells of its transactions is up to a tenth of a second old.
+        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
+            List<String> idle = texts("SELECT p.id FROM information_schema.processlist p JOIN"
+                    + " information_schema.innodb_trx t ON t.trx_mysql_thread_id = p.id WHERE p.command = 'Sleep'");
+            for (String id : idle) {
+                found.set(true);
+                execute("KILL " + id);
+            }
+            return found.get() && idle.isEmpty();
+        });
+    }
+
+    @Override
+    void dropClaimIndex() throws SQLException {
+        try (Connection connection = dataSource().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("DROP INDEX `" + names().value("outbox_event_claim") + "` ON "
+                    + names().inDefinition("outbox_event", '`'));
+        }
+    }
+}
