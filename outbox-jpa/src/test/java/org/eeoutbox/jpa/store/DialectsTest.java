@@ -32,6 +32,7 @@ class DialectsTest {
         requireContract("operations.OperationsContract", "operations." + database + "Operations");
         requireContract("retention.RetentionContract", "retention." + database + "Retention");
         requireContract("inbox.InboxContract", "inbox." + database + "Inbox");
+        requireContract("capture.WriterContract", "capture." + database + "Writer");
     }
 
     /** Surefire runs a Test, Failsafe an IT. */
@@ -51,13 +52,13 @@ class DialectsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PostgreSQL, 15, 0", "MariaDB, 10, 11", "MariaDB, 11, 4", "H2, 2, 2"})
+    @CsvSource({"PostgreSQL, 15, 0", "MariaDB, 10, 11", "MariaDB, 11, 4", "MySQL, 8, 4", "MySQL, 9, 0", "H2, 2, 2"})
     void supportedVersionsAreAccepted(String product, int major, int minor) throws Exception {
         assertThat(Dialect.of(connection(product, major, minor)).name()).isEqualToIgnoringCase(product);
     }
 
     @ParameterizedTest
-    @CsvSource({"PostgreSQL, 14, 9", "MariaDB, 10, 10", "MariaDB, 5, 5", "H2, 2, 1"})
+    @CsvSource({"PostgreSQL, 14, 9", "MariaDB, 10, 10", "MariaDB, 5, 5", "MySQL, 8, 0", "H2, 2, 1"})
     void olderVersionsAreRefusedByNamingTheFirstThatWillDo(String product, int major, int minor) {
         assertThatThrownBy(() -> Dialect.of(connection(product, major, minor)))
                 .isInstanceOf(OutboxConfigurationException.class)
@@ -67,7 +68,7 @@ class DialectsTest {
 
     @Test
     void otherDatabasesAreRefused() {
-        assertThatThrownBy(() -> Dialect.of(connection("MySQL", 8, 4)))
+        assertThatThrownBy(() -> Dialect.of(connection("MySQL", 11, 4, "-MariaDB")))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContaining("MySQL")
                 .hasMessageContaining("MariaDB's own driver");
@@ -77,9 +78,13 @@ class DialectsTest {
     }
 
     private static Connection connection(String product, int major, int minor) {
+        return connection(product, major, minor, "");
+    }
+
+    private static Connection connection(String product, int major, int minor, String suffix) {
         DatabaseMetaData data = proxy(DatabaseMetaData.class, method -> switch (method) {
             case "getDatabaseProductName" -> product;
-            case "getDatabaseProductVersion" -> major + "." + minor;
+            case "getDatabaseProductVersion" -> major + "." + minor + suffix;
             case "getDatabaseMajorVersion" -> major;
             case "getDatabaseMinorVersion" -> minor;
             default -> throw new UnsupportedOperationException(method);

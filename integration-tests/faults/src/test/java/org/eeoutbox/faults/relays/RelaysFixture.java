@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -47,6 +48,7 @@ abstract class RelaysFixture {
 
     private static AutoCloseable server;
     private static DataSource database;
+    private static Dialect dialect;
 
     final Topic topic = new Topic();
     private final List<Relay> relays = new CopyOnWriteArrayList<>();
@@ -56,7 +58,7 @@ abstract class RelaysFixture {
     static void use(AutoCloseable databaseServer, DataSource source) {
         server = databaseServer;
         database = source;
-        new Schema(source, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        dialect = new Schema(source, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
     }
 
     @AfterAll
@@ -139,7 +141,7 @@ abstract class RelaysFixture {
                     UUID id = UUID.randomUUID();
                     ids.add(id);
                     insert.setInt(1, aggregate % SHARDS);
-                    insert.setObject(2, id);
+                    insert.setObject(2, dialect.parameter(id));
                     insert.setString(3, "a" + aggregate);
                     insert.setInt(4, sequence);
                     insert.setBytes(5, ("a" + aggregate + " " + sequence).getBytes(StandardCharsets.UTF_8));

@@ -1,0 +1,50 @@
+-- EE Outbox, MySQL 8.4 and later: the privileges that each part of the outbox needs. Run it as an administrator, in
+-- the database of the tables, after v1.sql, v2.sql and every later script. It can be run again.
+-- Then give the roles to your users:
+--   GRANT outbox_application, outbox_relay TO shop;
+--   SET DEFAULT ROLE ALL TO shop;
+-- SHOW VIEW gives no access to a table's rows. It lists the table in information_schema, for the check at startup.
+
+CREATE ROLE IF NOT EXISTS outbox_application, outbox_relay, outbox_operator;
+
+-- Fires and consumes events.
+GRANT SELECT ON outbox_schema TO outbox_application;
+GRANT SELECT ON outbox_channel TO outbox_application;
+GRANT INSERT ON outbox_event TO outbox_application;
+GRANT INSERT ON outbox_waiting TO outbox_application;
+GRANT INSERT ON outbox_inbox TO outbox_application;
+GRANT SELECT, INSERT, UPDATE ON outbox_aggregate TO outbox_application;
+GRANT SELECT, INSERT, UPDATE ON outbox_inbox_sequence TO outbox_application;
+GRANT SHOW VIEW ON outbox_shard TO outbox_application;
+GRANT SHOW VIEW ON outbox_blocked TO outbox_application;
+GRANT SHOW VIEW ON outbox_quarantine TO outbox_application;
+GRANT SHOW VIEW ON outbox_published TO outbox_application;
+GRANT SHOW VIEW ON outbox_audit TO outbox_application;
+
+-- Publishes events and removes expired rows.
+GRANT SELECT, UPDATE ON outbox_schema TO outbox_relay;
+GRANT SELECT, INSERT, UPDATE ON outbox_channel TO outbox_relay;
+GRANT SELECT, INSERT, UPDATE ON outbox_shard TO outbox_relay;
+GRANT SELECT, INSERT, DELETE ON outbox_event TO outbox_relay;
+GRANT SELECT, INSERT, DELETE ON outbox_blocked TO outbox_relay;
+GRANT SELECT, INSERT, DELETE ON outbox_published TO outbox_relay;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_relay;
+GRANT SELECT, INSERT ON outbox_quarantine TO outbox_relay;
+GRANT SELECT, DELETE ON outbox_audit TO outbox_relay;
+GRANT SELECT, DELETE ON outbox_inbox TO outbox_relay;
+GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_relay;
+GRANT SHOW VIEW ON outbox_aggregate TO outbox_relay;
+
+-- Repairs, republishes, discards and replays events. Cannot change or delete audit records.
+GRANT SELECT ON outbox_schema TO outbox_operator;
+GRANT SELECT ON outbox_published TO outbox_operator;
+GRANT SELECT, UPDATE ON outbox_channel TO outbox_operator;
+GRANT SELECT, UPDATE ON outbox_shard TO outbox_operator;
+GRANT SELECT, INSERT, DELETE ON outbox_event TO outbox_operator;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_operator;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_quarantine TO outbox_operator;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_blocked TO outbox_operator;
+GRANT SELECT, INSERT ON outbox_audit TO outbox_operator;
+GRANT SHOW VIEW ON outbox_aggregate TO outbox_operator;
+GRANT SHOW VIEW ON outbox_inbox TO outbox_operator;
+GRANT SHOW VIEW ON outbox_inbox_sequence TO outbox_operator;

@@ -1,0 +1,39 @@
+package org.eeoutbox.jpa;
+
+import com.mysql.cj.jdbc.MysqlDataSource;
+import javax.sql.DataSource;
+import org.eeoutbox.lab.MySql;
+
+/** One test class's database on the server from {@code bin/install-mysql}. */
+public final class MySqlServer extends InnoDbServer {
+
+    private static final MySql SERVER =
+            MySql.start("--sync-binlog=0", "--innodb-flush-log-at-trx-commit=0", "--innodb-lock-wait-timeout=20");
+
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(SERVER::close));
+    }
+
+    private MySqlServer() {}
+
+    public static MySqlServer start() {
+        MySqlServer database = new MySqlServer();
+        database.create();
+        return database;
+    }
+
+    @Override
+    DataSource connect(String database, String user) {
+        MysqlDataSource source = (MysqlDataSource) SERVER.dataSource(database);
+        if (!user.equals(SERVER.user())) {
+            source.setUser(user);
+            source.setPassword("");
+        }
+        return source;
+    }
+
+    @Override
+    String setDefaultRole(String role, String account) {
+        return "SET DEFAULT ROLE " + role + " TO " + account;
+    }
+}
