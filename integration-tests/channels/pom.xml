@@ -17,6 +17,9 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>Kafka*IT</it.default>
     <it.smoke>Amqp*IT</it.smoke>
+    <!-- The client of WildFly 39. -->
+    <kafka.old.version>3.9.1</kafka.old.version>
+    <kafka.old.phase>integration-test</kafka.old.phase>
   </properties>
 
   <dependencies>
@@ -113,13 +116,83 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>kafka-clients</id>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <phase>pre-integration-test</phase>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${kafka.old.version}</version>
+                  <destFileName>kafka-client-old.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${kafka.version}</version>
+                  <destFileName>kafka-client-current.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- What names mean to the tests; KafkaChannelIT adds one. -->
           <argLine>@{argLine} -Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts</argLine>
           <forkCount>2</forkCount>
         </configuration>
+        <executions>
+          <execution>
+            <id>old-kafka-client</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <phase>${kafka.old.phase}</phase>
+            <configuration>
+              <test>KafkaChannelIT#batchesAbove*</test>
+              <reportNameSuffix>old-client</reportNameSuffix>
+              <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-old-client.xml</summaryFile>
+              <classpathDependencyExcludes>org.apache.kafka:kafka-clients</classpathDependencyExcludes>
+              <additionalClasspathElements>${project.build.directory}/kafka-client-old.jar</additionalClasspathElements>
+              <systemPropertyVariables>
+                <kafka.client>kafka-client-old.jar</kafka.client>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>smoke</id>
+      <properties>
+        <kafka.old.phase>none</kafka.old.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <kafka.old.phase>none</kafka.old.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -3,8 +3,8 @@ package org.eeoutbox.spi;
 import org.eeoutbox.OutboxEvent;
 
 /**
- * Says what a failed send means. A CDI bean of this type in the application is asked before the relay's own rules,
- * which know Kafka's, JMS's and Java's exceptions. Called on the relay's threads, by several of them at once; an
+ * Says what a failed send means. A CDI bean of this type in the application is asked before the channel's
+ * {@link org.eeoutbox.spi.broker.BrokerBinding}. Called on the relay's threads, by several of them at once; an
  * exception counts as {@link Trouble#UNKNOWN}.
  */
 @FunctionalInterface

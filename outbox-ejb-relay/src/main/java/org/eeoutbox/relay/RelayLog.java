@@ -62,12 +62,24 @@ public enum RelayLog {
             Level.WARNING,
             "The connector had cancelled the channel '%s', given no answer or never got through; it is asked for"
                     + " another."),
+    /** A connector's client could not be managed. */
+    CONNECTOR_FAILED(
+            219,
+            Level.WARNING,
+            "Cannot %s the client of channel '%s'. No event is lost. Check the cause, and that this version of"
+                    + " the connector '%s' is supported.%s"),
     /** The database is away. */
     STORE_FAILED(220, Level.WARNING, "The relay cannot use the outbox tables and keeps trying: %s%s"),
     /** The database is back. */
     STORE_RECOVERED(221, Level.INFO, "The relay can use the outbox tables again."),
     /** Old rows stay. */
     RETENTION_FAILED(222, Level.WARNING, "%s"),
+    /** The node's and the broker's clocks differ. */
+    CLOCK_SKEW(
+            223,
+            Level.WARNING,
+            "Topic '%s' rejects this node's timestamps, so records now get the broker's time. Synchronise the"
+                    + " clocks. %s"),
     /** A fault in the relay or its surroundings. */
     WORKER_FAILED(230, Level.ERROR, "A worker of channel '%s' met an unexpected fault and goes on.%s"),
     /** The heartbeat went wrong. */

@@ -1,11 +1,13 @@
 package org.eeoutbox.relay;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.eeoutbox.spi.broker.BrokerBinding;
 
 @AnalyzeClasses(packages = "org.eeoutbox.relay", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -33,10 +35,38 @@ class ArchitectureTest {
             .resideInAnyPackage("org.eeoutbox.relay.ejb..", "jakarta.ejb..", "io.smallrye..");
 
     @ArchTest
-    static final ArchRule oneClassNeedsKafka = noClasses()
+    static final ArchRule noPackageCycles =
+            slices().matching("org.eeoutbox.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule kafkaStaysInItsPackage = confined("org.eeoutbox.relay.kafka..", "org.apache.kafka..");
+
+    @ArchTest
+    static final ArchRule amqpStaysInItsPackage = confined("org.eeoutbox.relay.amqp..", "org.apache.qpid..");
+
+    @ArchTest
+    static final ArchRule bindingsUseOnlyThePublicSpi = noClasses()
             .that()
-            .doNotHaveSimpleName("KafkaRecords")
+            .resideInAnyPackage("org.eeoutbox.relay.kafka..", "org.eeoutbox.relay.amqp..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.kafka..");
+            .resideInAnyPackage("..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..");
+
+    /** Every binding is instantiated, also in applications that use another broker. */
+    @ArchTest
+    static final ArchRule bindingsLoadWithoutTheirClients = noClasses()
+            .that()
+            .implement(BrokerBinding.class)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache..");
+
+    private static ArchRule confined(String binding, String client) {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage(binding)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(binding, client);
+    }
 }

@@ -1,65 +1,69 @@
 package org.eeoutbox.relay.channel;
 
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.eeoutbox.OutboxConfigurationException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.jspecify.annotations.NullMarked;
 
-/**
- * The attributes of one channel. Each is looked for at the channel ({@code mp.messaging.outgoing.<channel>.<attribute>})
- * and then at its connector ({@code mp.messaging.connector.<connector>.<attribute>}), as Reactive Messaging does.
- */
-final class Attributes {
+/** Looks an attribute up at the channel, then at its connector, then in the configuration maps in their order. */
+@NullMarked
+record Attributes(Sources sources, String channel, String connector, List<NamedMap> maps) implements ChannelAttributes {
 
-    private final Settings settings;
-    private final String channel;
-    private final String connector;
+    /** What all channels share. An unknown identifier gives an empty map. */
+    record Sources(ConfigReader config, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {}
 
-    Attributes(Settings settings, String channel, String connector) {
-        this.settings = settings;
-        this.channel = channel;
-        this.connector = connector;
+    record NamedMap(String identifier, Map<String, Object> values) {}
+
+    @Override
+    public Optional<String> value(String attribute) {
+        return global(key(attribute))
+                .or(() -> mapWith(attribute)
+                        .map(map -> String.valueOf(map.values().get(attribute)).strip()));
     }
 
-    String channel() {
-        return channel;
+    @Override
+    public Optional<String> global(String key) {
+        return sources.config().text(key);
     }
 
-    String connector() {
-        return connector;
+    @Override
+    public ChannelAttributes withMap(String identifier) {
+        List<NamedMap> more = new ArrayList<>(maps);
+        more.add(new NamedMap(identifier, sources.maps().apply(identifier)));
+        return new Attributes(sources, channel, connector, more);
     }
 
-    boolean isSmallRye() {
-        return !connector.contains("liberty");
+    @Override
+    public String describe(String attribute) {
+        return mapWith(attribute)
+                .filter(map -> global(key(attribute)).isEmpty())
+                .map(map -> "'" + attribute + "' in the map @Identifier(\"" + map.identifier() + "\")")
+                .orElse("'" + key(attribute) + "'");
     }
 
-    String key(String attribute) {
+    @Override
+    public int maxInFlight() {
+        return RelaySettings.workers(sources.config()) * RelaySettings.batchSize(sources.config());
+    }
+
+    @Override
+    public void warn(String attribute, String problem) {
+        sources.warnings().accept(describe(attribute) + " is " + problem);
+    }
+
+    private String key(String attribute) {
         String shared = MessagingKeys.connector(connector) + attribute;
         String own = MessagingKeys.channel(channel) + attribute;
-        return settings.text(own).isEmpty() && settings.text(shared).isPresent() ? shared : own;
+        return global(own).isEmpty() && global(shared).isPresent() ? shared : own;
     }
 
-    Optional<String> value(String attribute) {
-        return settings.text(key(attribute));
-    }
-
-    Optional<Long> number(String attribute) {
-        return value(attribute).map(value -> settings.number(key(attribute), 0L, 0, Long.MAX_VALUE));
-    }
-
-    /** Refuses any value but those; the preset is what the connector takes if nothing is set. */
-    void require(String attribute, String preset, Set<String> allowed, String reason) {
-        String value = value(attribute).orElse(preset);
-        if (!allowed.contains(value.toLowerCase(Locale.ROOT)) && !allowed.contains(value)) {
-            String given = value(attribute).orElse(preset.isEmpty() ? "" : preset + " by default");
-            throw refuse(
-                    attribute, given, allowed.stream().max(String::compareTo).orElseThrow() + ": " + reason);
-        }
-    }
-
-    OutboxConfigurationException refuse(String attribute, String value, String rule) {
-        return new OutboxConfigurationException("'" + key(attribute) + "' is "
-                + (value.isEmpty() ? "not set" : "'" + value + "'") + "; it must be " + rule + ".");
+    private Optional<NamedMap> mapWith(String attribute) {
+        return maps.stream().filter(map -> map.values().get(attribute) != null).findFirst();
     }
 }

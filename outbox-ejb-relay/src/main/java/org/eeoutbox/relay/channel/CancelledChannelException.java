@@ -5,10 +5,8 @@ final class CancelledChannelException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    CancelledChannelException(String channel, Throwable cause) {
-        super(
-                "The connector has cancelled the channel '" + channel + "' and cannot be connected to it again ("
-                        + cause + "); restart the application.",
-                cause);
+    CancelledChannelException(String channel) {
+        super("The connector has cancelled the channel '" + channel + "' and cannot be reconnected (OUTBOX-219 has the"
+                + " cause, if it supports that); restart the application.");
     }
 }

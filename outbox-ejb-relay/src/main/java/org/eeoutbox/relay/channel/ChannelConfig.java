@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.channel;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +27,12 @@ import org.eeoutbox.spi.MessagingKeys;
  */
 record ChannelConfig(Config config, Map<String, String> given, List<String> prefixes) implements Config {
 
-    static Config of(ChannelSettings channel) {
+    static Config of(ChannelSettings channel, Map<String, String> overrides) {
+        Map<String, String> given = new HashMap<>(overrides);
+        given.put("channel-name", channel.name());
         return new ChannelConfig(
                 ConfigProvider.getConfig(ApplicationLoader.of(ChannelConfig.class)),
-                Map.of("channel-name", channel.name(), "connector", channel.connector()),
+                given,
                 List.of(MessagingKeys.channel(channel.name()), MessagingKeys.connector(channel.connector())));
     }
 
@@ -61,7 +64,7 @@ record ChannelConfig(Config config, Map<String, String> given, List<String> pref
 
     @Override
     public Iterable<String> getPropertyNames() {
-        Set<String> names = new HashSet<>(Set.of("channel-name"));
+        Set<String> names = new HashSet<>(given.keySet());
         for (String prefix : prefixes) {
             String variable = KnownKeys.variable(prefix);
             for (String key : config.getPropertyNames()) {

@@ -1,25 +1,35 @@
 package org.eeoutbox.relay.channel;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.InjectLiteral;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -34,6 +44,7 @@ import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.RelayMode;
+import org.eeoutbox.spi.broker.BoundChannel;
 
 /**
  * Finds the channels that the application's events leave through, checks them and the relay's own settings, and gives
@@ -46,8 +57,11 @@ public class ChannelExtension implements Extension {
     private final Set<Outboxed> events = new HashSet<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final ChannelUsers users = new ChannelUsers();
+    private final ConfigurationMaps maps = new ConfigurationMaps();
     private final TreeMap<String, ChannelSettings> channels = new TreeMap<>();
+    private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
     private RelayMode mode = RelayMode.POLLING;
+    private Config config;
     private RelaySettings settings;
 
     /** For the container. */
@@ -87,7 +101,7 @@ public class ChannelExtension implements Extension {
     }
 
     void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
-        Config config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
+        config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
         try {
             mode = RelayMode.of(config);
         } catch (OutboxConfigurationException e) {
@@ -99,7 +113,7 @@ public class ChannelExtension implements Extension {
             return;
         }
         try {
-            read(config);
+            read();
         } catch (OutboxConfigurationException e) {
             problems.add(e);
         }
@@ -108,9 +122,9 @@ public class ChannelExtension implements Extension {
         }
     }
 
-    private void read(Config config) {
-        ChannelReader reader = new ChannelReader(config, RelayLog.CHANNEL_SETTING::log);
-        Set<String> names = names(config);
+    private void read() {
+        ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
+        Set<String> names = names();
         if (!MESSAGING_IS_THERE && !names.isEmpty()) {
             problems.add(new OutboxConfigurationException("Events leave through Reactive Messaging, and the application"
                     + " has none: on Payara add outbox-smallrye to it, on WildFly switch its subsystem on, on Open"
@@ -132,6 +146,10 @@ public class ChannelExtension implements Extension {
                         + "' names no channel of the relay and has no effect; there are " + names + ".");
             }
         }
+        readSettings();
+    }
+
+    private void readSettings() {
         Duration longestDelivery = channels.values().stream()
                 .map(ChannelSettings::deliveryTimeout)
                 .max(Comparator.naturalOrder())
@@ -139,7 +157,7 @@ public class ChannelExtension implements Extension {
         settings = RelaySettings.read(config, channels.keySet(), longestDelivery);
     }
 
-    private Set<String> names(Config config) {
+    private Set<String> names() {
         Set<String> names = new TreeSet<>(Channels.configured(config));
         events.forEach(event -> names.add(Channels.of(event, config)));
         return names;
@@ -151,14 +169,44 @@ public class ChannelExtension implements Extension {
         holder.removeAll().add(ApplicationScoped.Literal.INSTANCE).add(new OutboxChannel.Literal(channel));
         holder.filterFields(field -> field.getJavaMember().getName().equals(EmitterHolder.FIELD))
                 .forEach(field -> field.removeAll()
-                        .add(new InjectLiteral())
+                        .add(InjectLiteral.INSTANCE)
                         .add(new ChannelLiteral(channel))
                         .add(new UnboundedLiteral()));
+    }
+
+    void bean(@Observes ProcessBean<?> event) {
+        maps.add(event.getBean());
     }
 
     /** Not later: Reactive Messaging starts the channels after the validation, and what it throws would hide ours. */
     void report(@Observes AfterBeanDiscovery discovery) {
         problems.forEach(discovery::addDefinitionError);
+    }
+
+    /** Again, now that configuration maps can be read. Throwing here keeps Reactive Messaging from starting. */
+    void validate(
+            @Observes @Priority(Interceptor.Priority.APPLICATION) AfterDeploymentValidation event, BeanManager beans) {
+        if (settings != null) {
+            ChannelReader reader =
+                    new ChannelReader(config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log);
+            channels.replaceAll((name, early) -> reader.read(name));
+            readSettings();
+        }
+    }
+
+    /** With the priority at which SmallRye's connectors close theirs, while Vert.x still runs. */
+    void closeConnections(@Observes @Priority(50) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        senders.forEach(ChannelSender::close);
+    }
+
+    /**
+     * The broker-specific side of a channel.
+     *
+     * @param channel one of {@link #channels()}
+     * @return what its binding has returned
+     */
+    public BoundChannel bound(String channel) {
+        return channels.get(channel).bound();
     }
 
     /**
@@ -195,8 +243,13 @@ public class ChannelExtension implements Extension {
      * @return a new publisher for all channels
      */
     public Publisher publisher(Instance<Object> beans) {
-        return new ChannelPublisher(
-                channels.values(), settings.source(), settings.relay().sendTimeout(), beans);
+        Map<String, ChannelSender> byName = new HashMap<>();
+        channels.forEach((name, channel) -> {
+            ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
+            byName.put(name, new ChannelSender(channel, settings.source(), beans, buffer));
+        });
+        senders.addAll(byName.values());
+        return new ChannelPublisher(byName);
     }
 
     /**
@@ -206,11 +259,8 @@ public class ChannelExtension implements Extension {
      * @return those, and then what is known of brokers
      */
     public FailureClassifier classifier(Instance<Object> beans) {
-        return BrokerFailures.after(beans.select(FailureClassifier.class));
-    }
-
-    private static final class InjectLiteral extends AnnotationLiteral<Inject> implements Inject {
-        private static final long serialVersionUID = 1L;
+        Instance<FailureClassifier> own = beans.select(FailureClassifier.class);
+        return (event, cause) -> new BrokerFailures(bound(event.channel())).classify(own, event, cause);
     }
 
     private static final class ChannelLiteral extends AnnotationLiteral<Channel> implements Channel {

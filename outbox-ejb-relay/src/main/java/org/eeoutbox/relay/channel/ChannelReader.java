@@ -1,20 +1,37 @@
 package org.eeoutbox.relay.channel;
 
-import java.util.Locale;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.broker.BrokerBinding;
 
-/** Reads the configuration of channels and refuses what would lose, invert or needlessly double events. */
+/** Finds each channel's broker binding and lets it validate the channel. */
 final class ChannelReader {
 
-    private final Settings settings;
-    private final KafkaRules kafka;
+    private final Config config;
+    private final Attributes.Sources sources;
+    private final List<BrokerBinding> bindings = bindings();
 
-    ChannelReader(Config config, Consumer<String> warnings) {
-        this.settings = new Settings(config);
-        this.kafka = new KafkaRules(settings, warnings);
+    ChannelReader(Config config, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {
+        this.config = config;
+        this.sources = new Attributes.Sources(new ConfigReader(config), maps, warnings);
+    }
+
+    /** All that are registered, the highest priority first. */
+    static List<BrokerBinding> bindings() {
+        return ServiceLoader.load(BrokerBinding.class, ApplicationLoader.of(ChannelReader.class)).stream()
+                .map(ServiceLoader.Provider::get)
+                .sorted(Comparator.comparingInt(BrokerBinding::priority).reversed())
+                .toList();
     }
 
     /**
@@ -24,29 +41,46 @@ final class ChannelReader {
      */
     ChannelSettings read(String channel) {
         String key = MessagingKeys.channel(channel) + "connector";
-        String connector = settings.text(key)
+        String connector = sources.config()
+                .text(key)
                 .orElseThrow(() -> new OutboxConfigurationException(
                         "Events leave through the channel '" + channel + "', which has no connector: set '" + key
                                 + "', such as smallrye-kafka (on Open Liberty: liberty-kafka), or give the events another"
                                 + " channel: in @Outboxed, in 'outbox.event...', or with 'outbox.default-channel'."));
-        settings.requireListed(MessagingKeys.channel(channel), key);
-        Attributes attributes = new Attributes(settings, channel, connector);
-        return switch (ConnectorKind.of(connector)) {
-            case KAFKA -> kafka.check(attributes);
-            case AMQP -> AmqpRules.check(attributes);
-            case UNKNOWN -> throw Settings.wrong(key, connector, "a connector for Kafka or AMQP 1.0");
-        };
+        requireListed(MessagingKeys.channel(channel), key);
+        Attributes attributes = new Attributes(sources, channel, connector, List.of());
+        try {
+            return new ChannelSettings(
+                    channel, connector, binding(key, connector).bind(attributes));
+        } catch (NoClassDefFoundError e) {
+            throw new OutboxConfigurationException("'" + key + "' is '" + connector
+                    + "', whose client library is missing (" + e.getMessage() + "); add it to the application.");
+        }
     }
 
-    /** Connectors whose confirmations are known to be the broker's, by what their names have in common. */
-    enum ConnectorKind {
-        KAFKA,
-        AMQP,
-        UNKNOWN;
-
-        static ConnectorKind of(String connector) {
-            String name = connector.toLowerCase(Locale.ROOT);
-            return name.contains("kafka") ? KAFKA : name.contains("amqp") ? AMQP : UNKNOWN;
+    private BrokerBinding binding(String key, String connector) {
+        List<BrokerBinding> found =
+                bindings.stream().filter(each -> each.supports(connector)).toList();
+        if (found.isEmpty()) {
+            String known = bindings.stream().map(BrokerBinding::name).collect(Collectors.joining(" or "));
+            throw ConfigReader.invalid(key, connector, "a connector for " + known);
         }
+        if (found.size() > 1 && found.get(0).priority() == found.get(1).priority()) {
+            throw new OutboxConfigurationException("The connector '" + connector + "' has two broker bindings, "
+                    + found.subList(0, 2) + "; remove one, or give it another priority.");
+        }
+        return found.get(0);
+    }
+
+    /** Reactive Messaging goes by the list of keys, where some servers have environment variables only as written. */
+    private void requireListed(String prefix, String key) {
+        for (String listed : config.getPropertyNames()) {
+            if (listed.startsWith(prefix)) {
+                return;
+            }
+        }
+        throw new OutboxConfigurationException("'" + key + "' is set by an environment variable only, by which Reactive"
+                + " Messaging does not find the channel on this server. Write that key into"
+                + " META-INF/microprofile-config.properties; variables may set everything else, and override it.");
     }
 }

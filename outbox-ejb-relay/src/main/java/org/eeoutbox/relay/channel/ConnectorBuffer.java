@@ -2,6 +2,7 @@ package org.eeoutbox.relay.channel;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -91,6 +92,15 @@ final class ConnectorBuffer {
     /** Presumes that the connector has lost everything. */
     synchronized void clear() {
         entries.clear();
+    }
+
+    /** Fails everything at once, because the connection has been closed. */
+    void nackAll(Throwable cause) {
+        List<Entry> pending;
+        synchronized (this) {
+            pending = List.copyOf(entries.values());
+        }
+        pending.forEach(entry -> entry.nack(cause));
     }
 
     private synchronized CompletableFuture<Void> responded(Entry entry, boolean acked) {

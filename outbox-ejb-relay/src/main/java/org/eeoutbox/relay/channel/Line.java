@@ -12,7 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * A way into a connector beside the emitter: what is sent waits until the connector asks for it. The relay bounds what
  * is in flight, so nothing is bounded here. Safe for use by several threads.
  */
-final class Line extends Way implements Flow.Publisher<Message<Object>>, Flow.Subscription {
+final class Line implements Sink, Flow.Publisher<Message<Object>>, Flow.Subscription {
 
     private final Queue<Message<Object>> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong demand = new AtomicLong();
@@ -38,7 +38,7 @@ final class Line extends Way implements Flow.Publisher<Message<Object>>, Flow.Su
     }
 
     @Override
-    void send(Message<Object> message) {
+    public void send(Message<Object> message) {
         waiting.add(message);
         handOver();
     }
@@ -56,19 +56,19 @@ final class Line extends Way implements Flow.Publisher<Message<Object>>, Flow.Su
     }
 
     @Override
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return cancelled;
     }
 
     /** What the connector has not asked for is refused. */
     @Override
-    void end() {
+    public void end() {
         ended = true;
         handOver();
     }
 
     @Override
-    void close() {
+    public void close() {
         client.run();
     }
 

@@ -153,12 +153,4 @@ public record RelaySettings(
     static int batchSize(ConfigReader settings) {
         return settings.number(BATCH_SIZE_KEY, 1_000, 1, 10_000);
     }
-
-    static int workers(Settings settings) {
-        return settings.number(WORKERS_KEY, 2, 1, 16);
-    }
-
-    static int batchSize(Settings settings) {
-        return settings.number(BATCH_SIZE_KEY, 1_000, 1, 10_000);
-    }
 }

@@ -1,6 +1,5 @@
 /**
  * The way out through MicroProfile Reactive Messaging: finds the channels, checks their configuration, gives each an
- * emitter, and turns events into messages. Uses the specification's API only; the class that makes Kafka records is
- * loaded for Kafka channels alone.
+ * emitter, and reconnects it. Knows brokers only through {@link org.eeoutbox.spi.broker.BrokerBinding}.
  */
 package org.eeoutbox.relay.channel;

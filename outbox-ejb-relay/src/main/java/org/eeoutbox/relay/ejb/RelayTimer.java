@@ -128,7 +128,7 @@ public class RelayTimer {
                         System::nanoTime,
                         () -> ThreadLocalRandom.current().nextDouble(),
                         channels.classifier(beans),
-                        watch.over(channels.channels(), settings, threads)));
+                        watch.over(channels, settings, threads)));
         try {
             relay.start();
         } catch (RuntimeException e) {

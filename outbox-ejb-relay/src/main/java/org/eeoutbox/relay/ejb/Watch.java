@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
+import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.health.ChannelStates;
@@ -31,7 +31,6 @@ import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.metrics.Metric;
 import org.eeoutbox.relay.metrics.RelayMetrics;
 import org.eeoutbox.relay.tracing.SendSpans;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.InboxCounts;
@@ -66,16 +65,14 @@ class Watch {
     }
 
     /** The listeners of a relay that is about to start. */
-    List<RelayListener> over(Set<String> channels, RelaySettings settings, ThreadFactory threads) {
+    List<RelayListener> over(ChannelExtension extension, RelaySettings settings, ThreadFactory threads) {
+        Set<String> channels = extension.channels();
         ChannelStates states = new ChannelStates(channels, System::nanoTime);
         Instance<Backlog> tables = beans.select(Backlog.class);
         BacklogView view = tables.isResolvable() ? new BacklogView(tables.get(), channels, System::nanoTime) : null;
         backlog = view;
         Vitals.Surroundings surroundings = new Vitals.Surroundings(
-                System::nanoTime,
-                threads,
-                ConfigProvider.getConfig(ApplicationLoader.of(Watch.class)),
-                settings.heartbeat());
+                System::nanoTime, threads, channel -> extension.bound(channel).probe(), settings.heartbeat());
         Vitals now = new Vitals(
                 settings.health(),
                 states,
@@ -91,7 +88,7 @@ class Watch {
         if (meter != null) {
             listeners.add(metrics);
         }
-        optional("traces", () -> SendSpans.find(beans)).ifPresent(listeners::add);
+        optional("traces", () -> SendSpans.find(beans, extension::bound)).ifPresent(listeners::add);
         return listeners;
     }
 

@@ -3,12 +3,14 @@ package org.eeoutbox.relay.health;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.eclipse.microprofile.config.Config;
+import java.util.function.Predicate;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.Backlog.Standing;
 
@@ -24,7 +26,7 @@ public final class Vitals {
     private final HealthSettings settings;
     private final Pulse pulse;
     private final ChannelStates states;
-    private final BrokerProbe probe;
+    private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
     private final Function<String, Optional<Standing>> backlog;
     private final Surroundings surroundings;
     private final AtomicBoolean probing = new AtomicBoolean();
@@ -37,10 +39,11 @@ public final class Vitals {
      *
      * @param nanoClock a monotonic clock
      * @param threads makes a thread for each round of probes
-     * @param config where the channels' brokers are named
+     * @param probe whether a channel's broker may be reachable; may block
      * @param heartbeat how often {@link #beat} will be called
      */
-    public record Surroundings(LongSupplier nanoClock, ThreadFactory threads, Config config, Duration heartbeat) {}
+    public record Surroundings(
+            LongSupplier nanoClock, ThreadFactory threads, Predicate<String> probe, Duration heartbeat) {}
 
     /**
      * The health of a relay that starts now.
@@ -59,7 +62,6 @@ public final class Vitals {
         this.settings = settings;
         this.pulse = new Pulse(surroundings.heartbeat(), surroundings.nanoClock());
         this.states = states;
-        this.probe = new BrokerProbe(surroundings.config(), states.channels());
         this.backlog = backlog;
         this.surroundings = surroundings;
         this.probedAt =
@@ -84,7 +86,7 @@ public final class Vitals {
         pulse.beat(heartbeat);
         states.channels().stream()
                 .filter(channel -> states.hasConfirmedWithin(channel, fresh))
-                .forEach(probe::works);
+                .forEach(unreachable::remove);
         long now = surroundings.nanoClock().getAsLong();
         boolean due = !settings.probePeriod().isZero()
                 && asked
@@ -99,12 +101,22 @@ public final class Vitals {
     private void probe() {
         try {
             for (String channel : states.channels()) {
-                if (!states.hasConfirmedWithin(channel, fresh)) {
-                    probe.probe(channel);
+                if (states.hasConfirmedWithin(channel, fresh) || isReachable(channel)) {
+                    unreachable.remove(channel);
+                } else {
+                    unreachable.add(channel);
                 }
             }
         } finally {
             probing.set(false);
+        }
+    }
+
+    private boolean isReachable(String channel) {
+        try {
+            return surroundings.probe().test(channel);
+        } catch (RuntimeException e) {
+            return false;
         }
     }
 
@@ -139,7 +151,7 @@ public final class Vitals {
         if (told.isPresent()) {
             return told;
         }
-        if (!probe.isReachable(channel) && !states.hasConfirmedWithin(channel, fresh)) {
+        if (unreachable.contains(channel) && !states.hasConfirmedWithin(channel, fresh)) {
             return Optional.of("has no broker that can be reached");
         }
         return standing.flatMap(this::tooOld);

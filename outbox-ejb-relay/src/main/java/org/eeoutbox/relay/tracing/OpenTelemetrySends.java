@@ -12,16 +12,14 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eclipse.microprofile.config.Config;
+import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.engine.RelayListener;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.broker.BoundChannel;
 
 /**
  * A span of each send, with a link to the span that created the event, by OpenTelemetry's semantic conventions for
@@ -29,9 +27,6 @@ import org.eeoutbox.spi.MessagingKeys;
  * threads.
  */
 final class OpenTelemetrySends implements RelayListener {
-
-    private static final Map<String, String> SYSTEMS =
-            Map.of("kafka", "kafka", "rabbitmq", "rabbitmq", "amqp", "amqp", "jms", "jms", "mqtt", "mqtt");
 
     private static final TextMapGetter<Map<String, String>> HEADERS = new TextMapGetter<>() {
         @Override
@@ -46,33 +41,30 @@ final class OpenTelemetrySends implements RelayListener {
     };
 
     private final Tracer tracer;
-    private final Config config;
+    private final Function<String, BoundChannel> channels;
     private final Map<UUID, Span> open = new ConcurrentHashMap<>();
-    private final Map<String, Destination> destinations = new ConcurrentHashMap<>();
 
-    private record Destination(String system, String name) {}
-
-    private OpenTelemetrySends(Tracer tracer, Config config) {
+    private OpenTelemetrySends(Tracer tracer, Function<String, BoundChannel> channels) {
         this.tracer = tracer;
-        this.config = config;
+        this.channels = channels;
     }
 
-    static Optional<RelayListener> find(Instance<Object> beans, Config config) {
+    static Optional<RelayListener> find(Instance<Object> beans, Function<String, BoundChannel> channels) {
         Instance<OpenTelemetry> telemetry = beans.select(OpenTelemetry.class, Default.Literal.INSTANCE);
         return telemetry.isResolvable()
-                ? Optional.of(new OpenTelemetrySends(telemetry.get().getTracer("org.eeoutbox"), config))
+                ? Optional.of(new OpenTelemetrySends(telemetry.get().getTracer("org.eeoutbox"), channels))
                 : Optional.empty();
     }
 
     @Override
     public void sent(OutboxEvent event) {
-        Destination to = destinations.computeIfAbsent(event.channel(), this::destination);
-        SpanBuilder builder = tracer.spanBuilder("send " + to.name())
+        BoundChannel to = channels.apply(event.channel());
+        SpanBuilder builder = tracer.spanBuilder("send " + to.destination(event))
                 .setNoParent()
                 .setAttribute("messaging.system", to.system())
                 .setAttribute("messaging.operation.type", "send")
                 .setAttribute("messaging.operation.name", "send")
-                .setAttribute("messaging.destination.name", to.name())
+                .setAttribute("messaging.destination.name", to.destination(event))
                 .setAttribute("messaging.message.id", event.id().toString())
                 .setAttribute("messaging.message.body.size", event.message().payloadSize());
         SpanContext creation = Span.fromContext(W3CTraceContextPropagator.getInstance()
@@ -87,23 +79,6 @@ final class OpenTelemetrySends implements RelayListener {
         if (span.isRecording()) {
             open.put(event.id(), span);
         }
-    }
-
-    private Destination destination(String channel) {
-        String prefix = MessagingKeys.channel(channel);
-        String connector = config.getOptionalValue(prefix + "connector", String.class)
-                .orElse("")
-                .toLowerCase(Locale.ROOT);
-        String system = SYSTEMS.keySet().stream()
-                .filter(connector::contains)
-                .findFirst()
-                .map(SYSTEMS::get)
-                .orElse(connector);
-        String name = List.of("topic", "address", "queue", "destination").stream()
-                .flatMap(key -> config.getOptionalValue(prefix + key, String.class).stream())
-                .findFirst()
-                .orElse(channel);
-        return new Destination(system, name);
     }
 
     @Override

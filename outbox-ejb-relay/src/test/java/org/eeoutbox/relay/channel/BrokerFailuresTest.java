@@ -8,16 +8,20 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
@@ -29,6 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BrokerFailuresTest {
 
     private static final OutboxEvent ANY = null;
+    private static final BrokerFailures KAFKA = new BrokerFailures(Configured.bound());
+    private static final BrokerFailures AMQP =
+            new BrokerFailures(Configured.bound("mp.messaging.outgoing.orders.connector", "smallrye-amqp"));
 
     static Stream<Arguments> failures() {
         return Stream.of(
@@ -42,7 +49,7 @@ class BrokerFailuresTest {
                 Arguments.of(new InvalidTopicException("or ders"), Trouble.CHANNEL),
                 Arguments.of(new OutOfOrderSequenceException("7"), Trouble.CHANNEL),
                 Arguments.of(new ConnectException("refused"), Trouble.CHANNEL),
-                Arguments.of(new CancelledChannelException("orders", null), Trouble.CHANNEL),
+                Arguments.of(new CancelledChannelException("orders"), Trouble.CHANNEL),
                 Arguments.of(new CompletionException(new RecordTooLargeException("2 MB")), Trouble.PERMANENT),
                 Arguments.of(new IllegalStateException("lost", new EOFException()), Trouble.CHANNEL),
                 Arguments.of(rejected("Error{condition=failed, description='no such messages'}"), Trouble.PERMANENT),
@@ -51,6 +58,14 @@ class BrokerFailuresTest {
                 Arguments.of(rejected("Error{condition=amqp:unauthorized-access}"), Trouble.CHANNEL),
                 Arguments.of(rejected("Error{condition=amqp:internal-error}"), Trouble.UNKNOWN),
                 Arguments.of(rejected("null"), Trouble.UNKNOWN),
+                Arguments.of(new InvalidRecordException("does not match the schema"), Trouble.UNKNOWN),
+                Arguments.of(new InvalidRecordException("Timestamp 9 of message with offset 0"), Trouble.CHANNEL),
+                Arguments.of(new InvalidTimestampException("out of range"), Trouble.CHANNEL),
+                Arguments.of(
+                        new KafkaException("Failed to append record because it was part of a batch which had"),
+                        Trouble.CHANNEL),
+                Arguments.of(new RecordBatchTooLargeException("above segment.bytes"), Trouble.CHANNEL),
+                Arguments.of(new UnsupportedForMessageFormatException("old topic"), Trouble.CHANNEL),
                 Arguments.of(new KafkaException("something"), Trouble.UNKNOWN),
                 Arguments.of(new IllegalArgumentException("what?"), Trouble.UNKNOWN));
     }
@@ -63,14 +78,15 @@ class BrokerFailuresTest {
     @ParameterizedTest
     @MethodSource("failures")
     void knowsWhoseFaultABrokersExceptionIs(Throwable cause, Trouble expected) {
-        assertThat(new BrokerFailures().classify(ANY, cause)).isEqualTo(expected);
+        BrokerFailures broker = cause.getClass().getName().startsWith("io.vertx.") ? AMQP : KAFKA;
+        assertThat(broker.classify(List.of(), ANY, cause)).isEqualTo(expected);
     }
 
     @Test
     void asksTheApplicationFirst() {
         FailureClassifier own =
                 (event, cause) -> cause instanceof IllegalArgumentException ? Trouble.PERMANENT : Trouble.UNKNOWN;
-        FailureClassifier both = BrokerFailures.after(List.of(own));
+        FailureClassifier both = (event, cause) -> KAFKA.classify(List.of(own), event, cause);
         assertThat(both.classify(ANY, new IllegalArgumentException())).isEqualTo(Trouble.PERMANENT);
         assertThat(both.classify(ANY, new RecordTooLargeException())).isEqualTo(Trouble.PERMANENT);
         assertThat(both.classify(ANY, new IllegalStateException())).isEqualTo(Trouble.UNKNOWN);
@@ -80,16 +96,22 @@ class BrokerFailuresTest {
     @Test
     void findsWhatTheBrokerHasSaidInWhatTheConnectorSays() {
         Exception refusal = new TopicAuthorizationException("orders");
-        assertThat(BrokerFailures.said(new IllegalStateException("retries", refusal)))
-                .isSameAs(refusal);
+        assertThat(KAFKA.unwrap(new IllegalStateException("retries", refusal))).isSameAs(refusal);
         Exception unknown = new IllegalStateException("what?", new IllegalStateException("why?"));
-        assertThat(BrokerFailures.said(unknown)).isSameAs(unknown);
+        assertThat(KAFKA.unwrap(unknown)).isSameAs(unknown);
+    }
+
+    @Test
+    void keepsAnUnknownCauseBehindTheConnectorsRetries() {
+        Exception cause = new KafkaException("something new");
+        assertThat(KAFKA.unwrap(new IllegalStateException("Retries exhausted : 3 attempts", cause)))
+                .isSameAs(cause);
     }
 
     @Test
     void aCircleOfCausesEnds() {
         Exception first = new IllegalStateException("first");
         first.initCause(new IllegalStateException("second", first));
-        assertThat(new BrokerFailures().classify(ANY, first)).isEqualTo(Trouble.UNKNOWN);
+        assertThat(KAFKA.classify(List.of(), ANY, first)).isEqualTo(Trouble.UNKNOWN);
     }
 }

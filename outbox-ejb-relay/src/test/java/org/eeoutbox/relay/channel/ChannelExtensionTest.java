@@ -285,25 +285,22 @@ class ChannelExtensionTest {
         start(connectorWide());
         AtomicLong now = new AtomicLong();
         Instance<Object> beans = container.getBeanManager().createInstance();
-        EmitterHolder holder = beans.select(EmitterHolder.class, new OutboxChannel.Literal("orders"))
-                .get();
-        Exit exit = new Exit(
-                new ChannelSettings("orders", "keeping-kafka", any -> event -> "{}", Duration.ofSeconds(9)),
-                event -> "{}",
-                holder::emitter,
-                new Reconnection(beans),
-                new Patience(Duration.ofSeconds(10), now::get));
+        ChannelSender sender = new ChannelSender(
+                new ChannelSettings("orders", "keeping-kafka", Configured.bound(connectorWide())),
+                "/shop",
+                beans,
+                new ConnectorBuffer(Duration.ofSeconds(10), now::get));
         KeepingConnector connector = keepingConnector();
         int wired = connector.connections();
-        exit.send(event("orders"));
-        exit.send(event("orders"));
+        sender.send(event("orders"));
+        sender.send(event("orders"));
         connector.messages().get(1).ack();
         now.addAndGet(Duration.ofSeconds(11).toNanos());
-        exit.send(event("orders"));
+        sender.send(event("orders"));
         assertThat(connector.connections()).isEqualTo(wired);
 
         now.addAndGet(Duration.ofSeconds(21).toNanos());
-        exit.send(event("orders"));
+        sender.send(event("orders"));
         assertThat(connector.connections()).isEqualTo(wired + 1);
     }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -14,6 +16,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,9 +36,14 @@ class ChannelReaderTest {
             1);
 
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, Map<String, Object>> maps = new HashMap<>();
+
+    private Map<String, Object> map(String identifier) {
+        return maps.getOrDefault(identifier, Map.of());
+    }
 
     private ChannelSettings read(Config config) {
-        return new ChannelReader(config, warnings::add).read("orders");
+        return new ChannelReader(config, this::map, warnings::add).read("orders");
     }
 
     @Test
@@ -61,15 +69,16 @@ class ChannelReaderTest {
     void aNameWithADotStandsInQuotes() {
         String key = "mp.messaging.outgoing.\"shop.orders\".";
         Config config = Configured.with(key + "connector", "smallrye-amqp", key + "tracing-enabled", "false");
-        assertThat(new ChannelReader(config, warnings::add).read("shop.orders").name())
+        assertThat(new ChannelReader(config, this::map, warnings::add)
+                        .read("shop.orders")
+                        .name())
                 .isEqualTo("shop.orders");
-        assertThatThrownBy(() -> new ChannelReader(config, warnings::add).read("shop.payments"))
+        assertThatThrownBy(() -> new ChannelReader(config, this::map, warnings::add).read("shop.payments"))
                 .hasMessageContaining("set 'mp.messaging.outgoing.\"shop.payments\".connector'");
     }
 
     private static String topic(ChannelSettings settings) {
-        MessageForm form = settings.form().apply(new CloudEvent("/shop"));
-        return ((ProducerRecord<?, ?>) form.of(EVENT)).topic();
+        return ((ProducerRecord<?, ?>) settings.bound().message(EVENT, new CloudEventAttributes("/shop"))).topic();
     }
 
     @Test
@@ -105,6 +114,7 @@ class ChannelReaderTest {
         "enable.idempotence, false, must be true",
         "waitForWriteCompletion, false, must be true",
         "retries, 0, above 0",
+        "transactional.id, shop, must be unset",
         "partitioner.ignore.keys, true, must be false",
         "partitioner.class, org.apache.kafka.clients.producer.RoundRobinPartitioner, by the key",
         "max.in.flight.requests.per.connection, 6, 5 or less",
@@ -116,6 +126,24 @@ class ChannelReaderTest {
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageStartingWith("'" + OWN + attribute + "' is ")
                 .hasMessageContaining(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, ''", "default-kafka-broker, ''", "mine, mine"})
+    void checksConfigurationMaps(String identifier, String named) {
+        maps.put(identifier, Map.of("enable.idempotence", false));
+        assertThatThrownBy(() -> read(Configured.channel(OWN + "kafka-configuration", named)))
+                .hasMessageStartingWith(
+                        "'enable.idempotence' in the map @Identifier(\"" + identifier + "\") is 'false'");
+    }
+
+    @Test
+    void prefersKeysToTheChannelsMapAndThatToTheDefaultMap() {
+        maps.put("orders", Map.of("acks", "1", "topic", "own"));
+        maps.put("default-kafka-broker", Map.of("topic", "shared", "delivery.timeout.ms", 300_000));
+        ChannelSettings settings = read(Configured.channel());
+        assertThat(topic(settings)).isEqualTo("own");
+        assertThat(settings.deliveryTimeout()).isEqualTo(Duration.ofMinutes(5));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.spi.broker.BoundChannel;
 
 /** Configurations for tests. */
 final class Configured {
@@ -51,6 +52,13 @@ final class Configured {
                 .withSources(new PropertiesConfigSource(values, "test", 100))
                 .withSources(sources)
                 .build();
+    }
+
+    /** The channel below, as its binding returns it. */
+    static BoundChannel bound(String... keysAndValues) {
+        return new ChannelReader(channel(keysAndValues), identifier -> Map.of(), warning -> {})
+                .read("orders")
+                .bound();
     }
 
     /** A channel "orders" that is as it should be, changed by keys and values in turn; an empty value takes a key out. */

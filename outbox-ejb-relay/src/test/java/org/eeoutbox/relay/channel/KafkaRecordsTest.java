@@ -12,6 +12,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.junit.jupiter.api.Test;
 
 class KafkaRecordsTest {
@@ -19,7 +20,11 @@ class KafkaRecordsTest {
     private static final UUID ID = UUID.fromString("01938a3e-7c00-7000-8000-000000000001");
     private static final Instant TIME = Instant.parse("2026-11-30T09:08:07.123456Z");
 
-    private final KafkaRecords form = new KafkaRecords("shop.orders", new CloudEvent("/shop"));
+    @SuppressWarnings("unchecked")
+    private static ProducerRecord<String, byte[]> recordOf(OutboxEvent event) {
+        return (ProducerRecord<String, byte[]>) Configured.bound("mp.messaging.outgoing.orders.topic", "shop.orders")
+                .message(event, new CloudEventAttributes("/shop"));
+    }
 
     @Test
     void isACloudEventInBinaryMode() {
@@ -33,7 +38,7 @@ class KafkaRecordsTest {
                 .header("region", "Zürich 漢")
                 .build();
         ProducerRecord<String, byte[]> made =
-                form.of(new OutboxEvent(ID, message, OptionalLong.of(7), OptionalLong.of(5), TIME, 0, 99));
+                recordOf(new OutboxEvent(ID, message, OptionalLong.of(7), OptionalLong.of(5), TIME, 0, 99));
 
         assertThat(made.topic()).isEqualTo("shop.orders");
         assertThat(made.partition()).isNull();
@@ -67,7 +72,7 @@ class KafkaRecordsTest {
                 .unordered()
                 .build();
         ProducerRecord<String, byte[]> made =
-                form.of(new OutboxEvent(ID, message, OptionalLong.empty(), OptionalLong.empty(), TIME, 0, 99));
+                recordOf(new OutboxEvent(ID, message, OptionalLong.empty(), OptionalLong.empty(), TIME, 0, 99));
 
         assertThat(made.value()).isNull();
         assertThat(headers(made)).doesNotContainKeys("ce_sequence", "ce_previoussequence", "content-type");
@@ -78,8 +83,8 @@ class KafkaRecordsTest {
         OutboxMessage message =
                 OutboxMessage.about("order", "42").type("t").channel("orders").build();
         OutboxEvent event = new OutboxEvent(ID, message, OptionalLong.of(1), OptionalLong.of(0), TIME, 0, 1);
-        new CloudEvent("/shop")
-                .attributes(event, (name, value) -> assertThat(name).matches("[a-z0-9]{1,20}"));
+        new CloudEventAttributes("/shop")
+                .forEach(event, (name, value) -> assertThat(name).matches("[a-z0-9]{1,20}"));
     }
 
     private static Map<String, String> headers(ProducerRecord<String, byte[]> made) {

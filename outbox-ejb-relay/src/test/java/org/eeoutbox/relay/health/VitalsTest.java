@@ -2,7 +2,6 @@ package org.eeoutbox.relay.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,11 +12,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import org.eclipse.microprofile.config.Config;
+import java.util.function.Predicate;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.eeoutbox.spi.ShardId;
+import org.eeoutbox.spi.broker.TcpProbe;
 import org.junit.jupiter.api.Test;
 
 class VitalsTest {
@@ -41,16 +41,15 @@ class VitalsTest {
     }
 
     private Vitals vitals(boolean report) {
-        return vitals(
-                new HealthSettings(Duration.ofMinutes(10), Duration.ZERO, report), new SmallRyeConfigBuilder().build());
+        return vitals(new HealthSettings(Duration.ofMinutes(10), Duration.ZERO, report), channel -> true);
     }
 
-    private Vitals vitals(HealthSettings settings, Config config) {
+    private Vitals vitals(HealthSettings settings, Predicate<String> probe) {
         return new Vitals(
                 settings,
                 states,
                 channel -> Optional.of(standing),
-                new Vitals.Surroundings(now::get, work -> probing = new Thread(work), config, Duration.ofSeconds(1)));
+                new Vitals.Surroundings(now::get, work -> probing = new Thread(work), probe, Duration.ofSeconds(1)));
     }
 
     private void beatAndProbe(Vitals vitals) throws InterruptedException {
@@ -116,12 +115,9 @@ class VitalsTest {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = socket.getLocalPort();
         }
-        String key = "mp.messaging.outgoing.orders.bootstrap.servers";
         Vitals vitals = vitals(
                 new HealthSettings(Duration.ZERO, Duration.ofMinutes(10), false),
-                new SmallRyeConfigBuilder()
-                        .withDefaultValue(key, "127.0.0.1:" + nobody)
-                        .build());
+                channel -> TcpProbe.mayBeReachable("127.0.0.1:" + nobody));
         vitals.channels();
         beatAndProbe(vitals);
         assertThat(vitals.channels().up()).isFalse();

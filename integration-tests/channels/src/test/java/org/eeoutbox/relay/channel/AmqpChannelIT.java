@@ -6,6 +6,8 @@ import io.smallrye.reactive.messaging.amqp.AmqpConnector;
 import io.vertx.amqp.AmqpClient;
 import io.vertx.amqp.AmqpClientOptions;
 import io.vertx.amqp.AmqpMessage;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.qpid.proton.amqp.messaging.Data;
 import org.apache.qpid.proton.message.Message;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorLiteral;
 import org.eeoutbox.lab.ArtemisBroker;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +38,7 @@ class AmqpChannelIT extends ChannelContract {
     @BeforeAll
     static void start() {
         List<String> queues = new ArrayList<>(CHANNELS);
-        queues.add("small");
+        queues.addAll(List.of("small", "rejecting", "neighbour"));
         broker = new ArtemisBroker(queues.toArray(String[]::new));
         client = AmqpClient.create(new AmqpClientOptions().setHost("127.0.0.1").setPort(broker.port()));
     }
@@ -77,6 +82,39 @@ class AmqpChannelIT extends ChannelContract {
                 .hasSizeLessThanOrEqualTo(3);
     }
 
+    /** The application's own channels, beside the outbox. */
+    @Singleton
+    public static class Neighbour {
+        final List<String> received = new CopyOnWriteArrayList<>();
+
+        @Inject
+        @Channel("own-out")
+        Emitter<String> emitter;
+
+        @Incoming("own-in")
+        public void receive(String text) {
+            received.add(text);
+        }
+    }
+
+    @Test
+    void aRejectedEventLeavesTheApplicationsOtherChannelsRunning() throws SQLException {
+        attributes("neighbour").forEach((key, value) -> {
+            settings.put("mp.messaging.outgoing.own-out." + key, value);
+            settings.put("mp.messaging.incoming.own-in." + key, value);
+        });
+        start("rejecting", Neighbour.class);
+        appendRefused("rejecting", "rejected");
+        awaitDrained();
+        appendRound("rejecting", 1);
+        awaitDrained();
+
+        Neighbour neighbour = container.select(Neighbour.class).get();
+        assertThat(neighbour.emitter.isCancelled()).isFalse();
+        neighbour.emitter.send("still running");
+        eventually().until(() -> neighbour.received.contains("still running"));
+    }
+
     @Override
     void killBroker() {
         broker.kill();
@@ -114,8 +152,11 @@ class AmqpChannelIT extends ChannelContract {
         Map<String, String> attributes = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
         message.getApplicationProperties().getValue().forEach((name, value) -> {
-            if (name.startsWith("cloudEvents:")) {
-                attributes.put(name.substring("cloudEvents:".length()), value.toString());
+            // The CloudEvents binding allows both separators, and prefers the underscore.
+            if (name.startsWith("cloudEvents_")) {
+                attributes.put(name.substring("cloudEvents_".length()), value.toString());
+            } else if (name.startsWith("cloudEvents:")) {
+                attributes.putIfAbsent(name.substring("cloudEvents:".length()), value.toString());
             } else {
                 headers.put(name, value.toString());
             }

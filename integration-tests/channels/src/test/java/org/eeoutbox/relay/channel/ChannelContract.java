@@ -16,15 +16,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.awaitility.core.ConditionFactory;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.spi.broker.BoundChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,13 +40,17 @@ import org.junit.jupiter.api.Test;
 abstract class ChannelContract {
 
     /** Each test has a channel of its own, and the broker a destination of its name. */
-    static final List<String> CHANNELS = List.of("values", "outage", "outages", "refusals");
+    static final List<String> CHANNELS = List.of("values", "outage", "outages", "refusals", "shadows");
 
     private static final int AGGREGATES = 60;
 
     private final Tables tables = new Tables();
     private final AtomicInteger pauses = new AtomicInteger();
     private final AtomicInteger acked = new AtomicInteger();
+    final Map<String, String> settings = new HashMap<>();
+    final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    private final Logger logger = Logger.getLogger("org.eeoutbox.relay");
+    final Queue<String> log = new ConcurrentLinkedQueue<>();
     SeContainer container;
     private Relay relay;
 
@@ -62,11 +70,13 @@ abstract class ChannelContract {
     }
 
     final void start(String channel, Class<?>... moreBeans) {
+        logger.setFilter(entry -> log.add(entry.getMessage()));
         Map<String, String> values = new HashMap<>();
         attributes(channel).forEach((key, value) -> values.put("mp.messaging.outgoing." + channel + "." + key, value));
         values.put("outbox.channels", channel);
         values.put("outbox.source", "/contract");
         values.put("outbox.attempts.min-delay", "PT0.1S");
+        values.putAll(this.settings);
         configure(new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
                 .withSources(new PropertiesConfigSource(values, "contract", 100))
@@ -99,12 +109,17 @@ abstract class ChannelContract {
         }
 
         @Override
+        public void failed(org.eeoutbox.OutboxEvent event, Throwable cause) {
+            failures.add(cause);
+        }
+
+        @Override
         public void paused(String channel, Duration delay, Throwable cause) {
             pauses.incrementAndGet();
         }
     }
 
-    private static void configure(Config config) {
+    static void configure(Config config) {
         SmallRyeConfigProviderResolver resolver =
                 (SmallRyeConfigProviderResolver) SmallRyeConfigProviderResolver.instance();
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -119,6 +134,10 @@ abstract class ChannelContract {
             container.close();
         }
         tables.drop();
+        logger.setFilter(null);
+        assertThat(log)
+                .as("the binding fits this version of the connector")
+                .noneMatch(line -> line.startsWith("OUTBOX-219"));
     }
 
     static ConditionFactory eventually() {
@@ -178,11 +197,30 @@ abstract class ChannelContract {
     }
 
     @Test
+    void headersDoNotShadowTheTransportsOwnAttributes() throws SQLException {
+        start("shadows");
+        Set<String> ids = new HashSet<>();
+        String headers = "{\"ce-id\":\"req-1\",\"cloudEvents_id\":\"req-1\"}";
+        for (int i = 0; i < 5; i++) {
+            ids.add(append("shadows", "a-" + i, new byte[1], headers).toString());
+        }
+        awaitDrained();
+
+        eventually().until(() -> arrivals("shadows").size() >= ids.size());
+        assertThat(arrivals("shadows")).extracting(Arrival::id).hasSameElementsAs(ids);
+        assertThat(arrivals("shadows"))
+                .allSatisfy(arrival -> assertThat(arrival.headers()).containsEntry("ce-id", "req-1"));
+    }
+
+    @Test
     void anOutageLosesInvertsAndQuarantinesNothing() throws SQLException {
         start("outage");
         appendRound("outage", 1);
         awaitDrained();
+        BoundChannel bound = container.select(ChannelExtension.class).get().bound("outage");
+        assertThat(bound.probe()).isTrue();
         killBroker();
+        assertThat(bound.probe()).isFalse();
         appendRound("outage", 2);
         appendRound("outage", 3);
         eventually().until(() -> {

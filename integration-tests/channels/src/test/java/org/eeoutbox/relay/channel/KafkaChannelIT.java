@@ -1,6 +1,8 @@
 package org.eeoutbox.relay.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Produces;
@@ -19,11 +21,16 @@ import java.util.UUID;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.clients.producer.RoundRobinPartitioner;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -34,6 +41,8 @@ import org.eeoutbox.lab.Ports;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Over SmallRye's Kafka connector. */
 class KafkaChannelIT extends ChannelContract {
@@ -48,6 +57,9 @@ class KafkaChannelIT extends ChannelContract {
 
     @BeforeAll
     static void start() {
+        // The broker's JVM inherits this class path, and needs its own version of the client.
+        String classPath = System.getProperty("java.class.path");
+        System.setProperty("java.class.path", classPath.replace("kafka-client-old.jar", "kafka-client-current.jar"));
         portWithLogin = Ports.choose(0);
         broker = KafkaBroker.builder()
                 .listener("LOGIN", portWithLogin, portWithLogin)
@@ -142,6 +154,96 @@ class KafkaChannelIT extends ChannelContract {
         letIn("late");
         awaitDrained();
         assertDelivered("late", 1);
+    }
+
+    static class RoundRobin {
+        @Produces
+        @Identifier("default-kafka-broker")
+        Map<String, Object> ofAllChannels() {
+            return Map.of("partitioner.class", RoundRobinPartitioner.class.getName());
+        }
+    }
+
+    @Test
+    void aConfigurationMapThatBreaksOrderFailsTheDeployment() {
+        assertThatThrownBy(() -> start("mapped", RoundRobin.class))
+                .hasStackTraceContaining("'partitioner.class' in the map @Identifier(\"default-kafka-broker\") is");
+    }
+
+    @Test
+    void aTransactionalProducerFailsTheDeployment() {
+        more.put("transactional.id", "shop");
+        more.put("lazy-client", "true");
+        assertThatThrownBy(() -> start("orders"))
+                .hasStackTraceContaining("'mp.messaging.outgoing.orders.transactional.id' is 'shop'");
+    }
+
+    /** Stamps records as the producer of a node with a wrong clock does: unless they have a timestamp. */
+    public static class SkewedClock implements ProducerInterceptor<String, byte[]> {
+        private long skew;
+
+        @Override
+        public void configure(Map<String, ?> config) {
+            skew = Duration.parse((String) config.get("skew")).toMillis();
+        }
+
+        @Override
+        public ProducerRecord<String, byte[]> onSend(ProducerRecord<String, byte[]> sent) {
+            long timestamp = sent.timestamp() == null ? System.currentTimeMillis() + skew : sent.timestamp();
+            return new ProducerRecord<>(sent.topic(), null, timestamp, sent.key(), sent.value(), sent.headers());
+        }
+
+        @Override
+        public void onAcknowledgement(RecordMetadata metadata, Exception exception) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ahead, PT61M, " + Long.MAX_VALUE, "behind, -PT61M, 600000"})
+    void aNodeWithAWrongClockPublishes(String channel, String skew, String maxAge) throws Exception {
+        createTopic(channel, Map.of("message.timestamp.before.max.ms", maxAge));
+        more.put("interceptor.classes", SkewedClock.class.getName());
+        more.put("skew", skew);
+        settings.put("outbox.attempts.max", "1");
+        appendRound(channel, 1);
+        appendRound(channel, 2);
+        start(channel);
+        awaitDrained();
+
+        assertDelivered(channel, 2);
+        assertThat(log).anyMatch(line -> line.startsWith("OUTBOX-223"));
+        assertThat(failures)
+                .anyMatch(cause -> cause.toString().contains("Timestamp"))
+                .noneMatch(cause -> cause.toString().contains("Retries exhausted"));
+    }
+
+    /** The build runs this with kafka-clients 3.9 too, which splits such a batch into one of the same size for ever. */
+    @Test
+    void batchesAboveTheTopicsLimitArePublishedWithoutWaitingForATimeout() throws Exception {
+        assertThat(Admin.class.getResource("Admin.class").getPath())
+                .contains(System.getProperty("kafka.client", "kafka-clients-4."));
+        createTopic("narrow", Map.of("max.message.bytes", "65536"));
+        more.put("batch.size", "131072");
+        more.put("linger.ms", "200");
+        more.put("delivery.timeout.ms", "600000");
+        settings.put("outbox.attempts.max", "1");
+        for (int i = 0; i < 1000; i++) {
+            append("narrow", "a-" + i, new byte[1000], null);
+        }
+        start("narrow");
+        awaitDrained();
+
+        assertThat(arrivals("narrow").stream().map(Arrival::id).distinct()).hasSize(1000);
+    }
+
+    private static void createTopic(String name, Map<String, String> config) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic(name, 1, (short) 1).configs(config)))
+                    .all()
+                    .get();
+        }
     }
 
     private void requireLogin() {

@@ -66,6 +66,7 @@ class WatchIT {
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
                 .config("outbox.channels", "watched,quiet")
+                .config("outbox.health.channels", "readiness")
                 .config("outbox.payload.max-bytes", "4000000")
                 .config("outbox.attempts.min-delay", "PT1H")
                 .config("outbox.attempts.max-delay", "PT1H")

@@ -1,24 +1,36 @@
-package org.eeoutbox.relay.channel;
+package org.eeoutbox.spi.broker;
 
 import java.util.function.BiConsumer;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 
 /**
- * The attributes of an event as a CloudEvent 1.0. Names are bare ({@code id}, not {@code ce_id}); {@code sequence} and
- * {@code partitionkey} are documented extensions of CloudEvents, {@code previoussequence}, {@code channel} (within
- * which a sequence counts), {@code aggregatetype} and {@code schemaversion} are ours. The version of the schema is no
- * {@code dataschema}, which has to be a URI.
+ * Lists the CloudEvents 1.0 attributes of events, by bare name ({@code id}, not {@code ce_id}). Immutable.
+ *
+ * <p>{@code partitionkey} is a documented extension. {@code sequence} is a decimal number per aggregate and channel,
+ * unlike the extension of that name, which is ordered as text per source. {@code previoussequence}, {@code channel},
+ * {@code aggregatetype} and {@code schemaversion} are the outbox's own.
  */
-final class CloudEvent {
+public final class CloudEventAttributes {
 
     private final String source;
 
-    CloudEvent(String source) {
+    /**
+     * Creates the attributes of one application.
+     *
+     * @param source the value of {@code outbox.source}
+     */
+    public CloudEventAttributes(String source) {
         this.source = source;
     }
 
-    void attributes(OutboxEvent event, BiConsumer<String, String> to) {
+    /**
+     * Lists the attributes of an event.
+     *
+     * @param event the event
+     * @param to receives each name and value
+     */
+    public void forEach(OutboxEvent event, BiConsumer<String, String> to) {
         OutboxMessage message = event.message();
         to.accept("specversion", "1.0");
         to.accept("id", event.id().toString());

@@ -1,0 +1,58 @@
+package org.eeoutbox.spi.broker;
+
+import java.util.Map;
+
+/**
+ * Lets the relay publish through a Reactive Messaging connector. Register an implementation, with a public constructor
+ * without parameters, in {@code META-INF/services/org.eeoutbox.spi.broker.BrokerBinding}.
+ *
+ * <p>A binding vouches that its connector <b>acks a message only after the broker has stored it durably</b>: the relay
+ * settles an event on that ack. Every registered binding is instantiated, perhaps several times, so only {@link #bind}
+ * may load the broker's client library.
+ */
+public interface BrokerBinding {
+
+    /**
+     * Names the broker in error messages.
+     *
+     * @return a name such as {@code Kafka}
+     */
+    String name();
+
+    /**
+     * Selects this binding for a channel.
+     *
+     * @param connector the channel's {@code connector} attribute
+     * @return whether this binding handles that connector
+     */
+    boolean supports(String connector);
+
+    /**
+     * Decides between bindings that support the same connector. The highest wins; a tie fails the deployment.
+     *
+     * @return 0 by default; the built-in bindings have negative priorities
+     */
+    default int priority() {
+        return 0;
+    }
+
+    /**
+     * Supplies configuration that the application's own overrides. Called while MicroProfile Config starts, so it must
+     * not read configuration.
+     *
+     * @return values by full key, usually {@code mp.messaging.connector.<connector>.<attribute>}
+     */
+    default Map<String, String> defaults() {
+        return Map.of();
+    }
+
+    /**
+     * Validates a channel, without I/O. Called twice during deployment: before beans exist, and again when
+     * {@linkplain ChannelAttributes#withMap configuration maps} can be read. The relay uses the second result.
+     *
+     * @param attributes the channel's configuration
+     * @return how to publish on this channel
+     * @throws org.eeoutbox.OutboxConfigurationException if the configuration could lose or reorder events
+     */
+    BoundChannel bind(ChannelAttributes attributes);
+}

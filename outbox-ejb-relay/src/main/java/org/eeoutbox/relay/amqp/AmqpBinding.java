@@ -1,0 +1,43 @@
+package org.eeoutbox.relay.amqp;
+
+import java.time.Duration;
+import java.util.Locale;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.BrokerBinding;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+
+/** Validates the channels of SmallRye's AMQP 1.0 connector. */
+public final class AmqpBinding implements BrokerBinding {
+
+    /** For the service loader. */
+    public AmqpBinding() {}
+
+    @Override
+    public String name() {
+        return "AMQP 1.0";
+    }
+
+    @Override
+    public boolean supports(String connector) {
+        return connector.toLowerCase(Locale.ROOT).contains("amqp");
+    }
+
+    @Override
+    public int priority() {
+        return -2;
+    }
+
+    @Override
+    public BoundChannel bind(ChannelAttributes channel) {
+        channel.require("ttl", "0", "events do not expire; let the broker expire what is not read", "0");
+        if (channel.value("cloud-events-type").isPresent()) {
+            channel.require("cloud-events", "true", "the relay writes an event's attributes itself", "false");
+        }
+        // The connector backs off up to the interval between attempts, and connects before each.
+        long retries = channel.number("retry-on-fail-attempts").orElse(6L);
+        long seconds = channel.number("retry-on-fail-interval").orElse(5L);
+        long connectMillis = channel.number("connect-timeout").orElse(1_000L);
+        Duration timeout = Duration.ofSeconds(seconds * retries).plusMillis(connectMillis * (retries + 1));
+        return new AmqpChannel(channel, channel.value("address").orElse(channel.channel()), timeout);
+    }
+}

@@ -1,0 +1,106 @@
+package org.eeoutbox.relay.amqp;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.qpid.proton.Proton;
+import org.apache.qpid.proton.amqp.Binary;
+import org.apache.qpid.proton.amqp.messaging.AmqpValue;
+import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
+import org.apache.qpid.proton.amqp.messaging.Data;
+import org.apache.qpid.proton.message.Message;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.CloudEventAttributes;
+import org.eeoutbox.spi.broker.ConnectorControl;
+import org.eeoutbox.spi.broker.TcpProbe;
+
+/**
+ * Makes AMQP 1.0 messages in the binary mode of the CloudEvents AMQP binding: the payload as one data section, the
+ * attributes as application properties {@code cloudEvents:*}, the media type as the content type. A tombstone is
+ * a null value without a media type. The message id is the event's, for brokers that drop what they have seen; the group is
+ * the aggregate, for brokers that give a group to one consumer at a time. Messages are durable.
+ */
+record AmqpChannel(ChannelAttributes channel, String address, Duration deliveryTimeout)
+        implements BoundChannel, ConnectorControl {
+
+    private static final String REJECTED = "message rejected (REJECTED)";
+    private static final List<String> OF_BROKER = List.of("amqp:resource-limit-exceeded", "amqp:unauthorized-access");
+
+    /** RabbitMQ names no condition when a queue is full. */
+    private static final List<String> AMBIGUOUS = List.of("amqp:internal-error", "amqp:not-found", REJECTED + ": null");
+
+    @Override
+    public Message message(OutboxEvent event, CloudEventAttributes cloudEvent) {
+        OutboxMessage source = event.message();
+        byte[] payload = source.payload().orElse(null);
+        Map<String, Object> properties = new LinkedHashMap<>(source.headers());
+        cloudEvent.forEach(event, (name, value) -> {
+            properties.put("cloudEvents:" + name, value);
+            properties.replace("cloudEvents_" + name, value); // The same attribute to a consumer.
+        });
+        Message message = Proton.message();
+        message.setDurable(true);
+        message.setMessageId(event.id().toString());
+        message.setGroupId(source.aggregateId());
+        message.setApplicationProperties(new ApplicationProperties(properties));
+        if (payload == null) {
+            message.setBody(new AmqpValue(null));
+        } else {
+            message.setBody(new Data(new Binary(payload)));
+            message.setContentType(source.contentType());
+        }
+        return message;
+    }
+
+    /** The client has no exception class for the outcome "rejected", which a broker also gives when it is full. */
+    @Override
+    public Optional<Trouble> classify(Throwable failure) {
+        String text = String.valueOf(failure.getMessage());
+        if (!failure.getClass().getName().startsWith("io.vertx.") || !text.startsWith(REJECTED)) {
+            return Optional.empty();
+        }
+        if (OF_BROKER.stream().anyMatch(text::contains)) {
+            return Optional.of(Trouble.CHANNEL);
+        }
+        return Optional.of(AMBIGUOUS.stream().anyMatch(text::contains) ? Trouble.UNKNOWN : Trouble.PERMANENT);
+    }
+
+    @Override
+    public boolean probe() {
+        Optional<String> host = channel.value("host").or(() -> channel.global("amqp-host"));
+        Optional<String> port = channel.value("port").or(() -> channel.global("amqp-port"));
+        return host.isEmpty() || port.isEmpty() || TcpProbe.mayBeReachable(host.get() + ":" + port.get());
+    }
+
+    @Override
+    public Optional<ConnectorControl> control() {
+        return channel.connector().matches("(smallrye-)?amqp") ? Optional.of(this) : Optional.empty();
+    }
+
+    /** One nack makes SmallRye's connector terminate all of its channels, incoming ones too. */
+    @Override
+    public boolean isolated() {
+        return true;
+    }
+
+    @Override
+    public void close(Object connector) throws ReflectiveOperationException {
+        connector.getClass().getMethod("terminate", Object.class).invoke(connector, this);
+    }
+
+    @Override
+    public String system() {
+        return "amqp";
+    }
+
+    @Override
+    public String destination(OutboxEvent event) {
+        return address;
+    }
+}

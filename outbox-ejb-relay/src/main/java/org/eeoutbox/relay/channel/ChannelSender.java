@@ -1,0 +1,147 @@
+package org.eeoutbox.relay.channel;
+
+import jakarta.enterprise.inject.Instance;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.spi.broker.CloudEventAttributes;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes on one channel, and replaces a connection that is cancelled, stalled or broken. Thread-safe. */
+@NullMarked
+final class ChannelSender {
+
+    private static final CompletionStage<Void> DONE = CompletableFuture.completedFuture(null);
+
+    private final ChannelSettings channel;
+    private final CloudEventAttributes cloudEvent;
+    private final ChannelConnector connector;
+    private final ConnectorBuffer firstBuffer;
+    private volatile @Nullable Connection current;
+
+    /** Stays open until the next replacement, since it may still ack what it has. */
+    private @Nullable Sink previous;
+
+    private boolean closed;
+
+    ChannelSender(ChannelSettings channel, String source, Instance<Object> beans, ConnectorBuffer firstBuffer) {
+        this.channel = channel;
+        this.cloudEvent = new CloudEventAttributes(source);
+        this.connector = new ChannelConnector(channel, beans);
+        this.firstBuffer = firstBuffer;
+    }
+
+    CompletionStage<Void> send(OutboxEvent event) {
+        Connection known = current;
+        Connection connection = known == null ? first() : known;
+        boolean stalled = connection.buffer.isStalled();
+        if ((stalled || connection.sink.isCancelled() || connection.isBroken()) && !replace(connection)) {
+            if (connection.sink.isCancelled()) {
+                throw new CancelledChannelException(channel.name());
+            }
+            if (stalled) {
+                connection.buffer.clear();
+            }
+        }
+        return Objects.requireNonNull(current).send(event);
+    }
+
+    /** A stuck client causes no further sends, so it has to be found from outside. */
+    synchronized void heartbeat() {
+        Connection stuck = current;
+        if (stuck != null && !closed && connector.inspect() && replace(stuck)) {
+            previous = null;
+            stuck.sink.close();
+            stuck.buffer.nackAll(new IOException("The channel was reconnected with other settings."));
+        }
+    }
+
+    /** The server closes only the connection that it has wired. */
+    synchronized void close() {
+        if (!closed && current != null) {
+            Stream.of(current.sink, previous).filter(Line.class::isInstance).forEach(Sink::close);
+        }
+        closed = true;
+    }
+
+    /** Not before the first send: by then the server has wired the channel. */
+    private synchronized Connection first() {
+        if (current == null) {
+            current = new Connection(connector.first(), firstBuffer);
+        }
+        return current;
+    }
+
+    /** Returns whether the connection has a successor now, perhaps opened by another thread. */
+    private synchronized boolean replace(Connection old) {
+        if (current == old && !closed) {
+            connector.next().ifPresent(sink -> {
+                current = new Connection(sink, old.buffer.forNewConnection());
+                // Until one gets through, this happens at each retry of the relay.
+                if (!old.isBroken() || old.sink instanceof Sink.Wired) {
+                    RelayLog.RECONNECTED.log(channel.name());
+                }
+                old.sink.end();
+                Optional.ofNullable(previous).ifPresent(Sink::close);
+                previous = old.sink;
+            });
+        }
+        return current != old;
+    }
+
+    private final class Connection {
+
+        private final Sink sink;
+        private final ConnectorBuffer buffer;
+        private volatile boolean hasAcked;
+        private volatile boolean suspect;
+
+        Connection(Sink sink, ConnectorBuffer buffer) {
+            this.sink = sink;
+            this.buffer = buffer;
+        }
+
+        boolean isBroken() {
+            return suspect && !hasAcked;
+        }
+
+        @SuppressWarnings("unchecked")
+        CompletionStage<Void> send(OutboxEvent event) {
+            return buffer.publish(event, entry -> {
+                Object made = channel.bound().message(event, cloudEvent);
+                sink.send(
+                        made instanceof Message
+                                ? ((Message<Object>) made)
+                                        .withAck(() -> ack(entry))
+                                        .withNack(cause -> nack(entry, cause))
+                                : Message.of(made, () -> ack(entry), cause -> nack(entry, cause)));
+            });
+        }
+
+        private CompletionStage<Void> ack(ConnectorBuffer.Entry entry) {
+            hasAcked = true;
+            entry.ack();
+            return DONE;
+        }
+
+        private CompletionStage<Void> nack(ConnectorBuffer.Entry entry, @Nullable Throwable cause) {
+            Throwable failure = cause == null ? new IllegalStateException("The connector gave no reason.") : cause;
+            try {
+                failure = new BrokerFailures(channel.bound()).unwrap(failure);
+                if (channel.bound().onNack(failure)) {
+                    suspect = true;
+                }
+            } finally {
+                entry.nack(failure);
+            }
+            return DONE;
+        }
+    }
+}

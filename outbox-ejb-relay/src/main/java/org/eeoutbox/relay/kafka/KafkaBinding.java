@@ -1,0 +1,115 @@
+package org.eeoutbox.relay.kafka;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.BrokerBinding;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+
+/** Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's. */
+public final class KafkaBinding implements BrokerBinding {
+
+    private static final String BYTES = "org.apache.kafka.common.serialization.ByteArraySerializer";
+    private static final String STRINGS = "org.apache.kafka.common.serialization.StringSerializer";
+    private static final String ONE_PARTITION = "an aggregate's events need one partition";
+    private static final String REQUESTS = "max.in.flight.requests.per.connection";
+    private static final long LONGEST_BLOCK_MS = 5_000;
+
+    /** For the service loader. */
+    public KafkaBinding() {}
+
+    @Override
+    public String name() {
+        return "Kafka";
+    }
+
+    @Override
+    public boolean supports(String connector) {
+        return connector.toLowerCase(Locale.ROOT).contains("kafka");
+    }
+
+    @Override
+    public int priority() {
+        return -1;
+    }
+
+    @Override
+    public BoundChannel bind(ChannelAttributes configured) {
+        boolean smallRye = !configured.connector().contains("liberty");
+        String map = configured.value("kafka-configuration").orElse(configured.channel());
+        ChannelAttributes channel = smallRye ? configured.withMap(map).withMap("default-kafka-broker") : configured;
+        channel.require("value.serializer", "", "payloads are bytes", BYTES);
+        channel.require("key.serializer", STRINGS, "keys are aggregate ids", STRINGS);
+        // SmallRye overrides the client's default with 1, which silently switches idempotence off too.
+        channel.require("acks", smallRye ? "1" : "all", "anything else loses acked events", "all", "-1");
+        checkProducer(channel);
+        Optional<String> servers =
+                channel.value("bootstrap.servers").or(() -> channel.global("kafka.bootstrap.servers"));
+        if (servers.isEmpty()) {
+            channel.warn("bootstrap.servers", "not set: the connector looks for Kafka at localhost:9092.");
+        }
+        warnOfLinger(channel);
+        if (smallRye) {
+            warnOfSmallRye(channel);
+        } else {
+            warnOfLiberty(channel);
+        }
+        return new KafkaChannel(channel, servers.orElse(""));
+    }
+
+    private static void checkProducer(ChannelAttributes channel) {
+        channel.require("enable.idempotence", "true", "without it retries duplicate and reorder events", "true");
+        channel.require("waitForWriteCompletion", "true", "events count as published when the broker has them", "true");
+        channel.require("partitioner.ignore.keys", "false", ONE_PARTITION, "false");
+        boolean ignoresKeys =
+                channel.value("partitioner.class").orElse("").matches(".*[.](RoundRobin|UniformSticky)Partitioner");
+        channel.check("partitioner.class", !ignoresKeys, "one that goes by the key: " + ONE_PARTITION);
+        channel.check(
+                "retries",
+                channel.number("retries").orElse(1L) > 0,
+                "above 0, or not set: 0 switches the producer's idempotence off");
+        channel.check(
+                REQUESTS,
+                channel.number(REQUESTS).orElse(5L) <= 5,
+                "5 or less, or not set: more switches the producer's idempotence off");
+        channel.check(
+                "transactional.id",
+                channel.value("transactional.id").isEmpty(),
+                "unset for this channel: the relay begins no Kafka transaction, so every send would fail");
+    }
+
+    private static void warnOfLinger(ChannelAttributes channel) {
+        long linger = channel.number("linger.ms").orElseGet(KafkaChannel::defaultLingerMs);
+        if (linger > 0) {
+            String value = linger + (channel.value("linger.ms").isEmpty() ? " by default" : "");
+            channel.warn("linger.ms", value + ": it delays each event of an aggregate in turn; set it to 0.");
+        }
+    }
+
+    private static void warnOfSmallRye(ChannelAttributes channel) {
+        long retries = channel.number("retries").orElse(Long.MAX_VALUE);
+        if (retries < Integer.MAX_VALUE) {
+            channel.warn("retries", retries + ": SmallRye then retries beyond the relay's send timeout; remove it.");
+        }
+        if (Boolean.parseBoolean(channel.value("tracing-enabled").orElse("false"))) {
+            channel.warn("tracing-enabled", "true: the connector adds a second 'traceparent'; set it to false.");
+        }
+        long window = channel.number("max-inflight-messages").orElse(1024L);
+        if (window > 0 && window < channel.maxInFlight()) {
+            channel.warn(
+                    "max-inflight-messages",
+                    window + ", less than 'outbox.relay.batch-size' times 'outbox.relay.workers' ("
+                            + channel.maxInFlight() + "): events wait inside the connector; set it to at least that.");
+        }
+    }
+
+    private static void warnOfLiberty(ChannelAttributes channel) {
+        long block = channel.number("max.block.ms").orElse(60_000L);
+        if (block > LONGEST_BLOCK_MS) {
+            channel.warn(
+                    "max.block.ms",
+                    block + ": during an outage this connector blocks the relay for that long, which loses its"
+                            + " database connection; set it to " + LONGEST_BLOCK_MS + " or less.");
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package org.eeoutbox.relay.kafka;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.CloudEventAttributes;
+import org.eeoutbox.spi.broker.ConnectorControl;
+import org.eeoutbox.spi.broker.TcpProbe;
+
+/**
+ * Makes Kafka records in the binary mode of the CloudEvents Kafka binding: the payload as it is, the attributes as
+ * headers {@code ce_*} in UTF-8, the media type as {@code content-type}. A tombstone has no body and so no media type.
+ * The key is the aggregate's id, so that its events share a partition.
+ */
+final class KafkaChannel implements BoundChannel {
+
+    private final String topic;
+    private final String servers;
+    private final Duration deliveryTimeout;
+    private final Optional<ConnectorControl> control;
+    private final BrokerClock clock = new BrokerClock(System::nanoTime);
+    private final Map<String, String> keys = new ConcurrentHashMap<>();
+
+    KafkaChannel(ChannelAttributes channel, String servers) {
+        this.topic = channel.value("topic").orElse(channel.channel());
+        this.servers = servers;
+        this.deliveryTimeout =
+                Duration.ofMillis(channel.number("delivery.timeout.ms").orElse(120_000L));
+        this.control = channel.connector().matches("(smallrye-)?kafka")
+                ? Optional.of(new SmallRyeProducers(channel))
+                : Optional.empty();
+    }
+
+    @Override
+    public ProducerRecord<String, byte[]> message(OutboxEvent event, CloudEventAttributes cloudEvent) {
+        OutboxMessage message = event.message();
+        byte[] payload = message.payload().orElse(null);
+        ProducerRecord<String, byte[]> kafkaRecord =
+                new ProducerRecord<>(topic, null, clock.timestamp(), message.aggregateId(), payload);
+        Headers headers = kafkaRecord.headers();
+        cloudEvent.forEach(
+                event, (name, value) -> headers.add(keys.computeIfAbsent(name, bare -> "ce_" + bare), utf8(value)));
+        if (payload != null) {
+            headers.add("content-type", utf8(message.contentType()));
+        }
+        message.headers().forEach((name, value) -> headers.add(name, utf8(value)));
+        return kafkaRecord;
+    }
+
+    @Override
+    public Duration deliveryTimeout() {
+        return deliveryTimeout;
+    }
+
+    @Override
+    public Optional<Trouble> classify(Throwable failure) {
+        return KafkaFailures.classify(failure);
+    }
+
+    @Override
+    public boolean onNack(Throwable failure) {
+        if (clock.adjust(failure)) {
+            RelayLog.CLOCK_SKEW.log(topic, failure.getMessage());
+        }
+        return KafkaFailures.mayBreakNewProducer(failure);
+    }
+
+    @Override
+    public boolean probe() {
+        return TcpProbe.mayBeReachable(servers);
+    }
+
+    @Override
+    public Optional<ConnectorControl> control() {
+        return control;
+    }
+
+    @Override
+    public String system() {
+        return "kafka";
+    }
+
+    @Override
+    public String destination(OutboxEvent event) {
+        return topic;
+    }
+
+    /** How long this version of Kafka's client waits for more: not at all before version 4, and 5 ms from there on. */
+    static long defaultLingerMs() {
+        return (Long) ProducerConfig.configDef().defaultValues().getOrDefault(ProducerConfig.LINGER_MS_CONFIG, 0L);
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

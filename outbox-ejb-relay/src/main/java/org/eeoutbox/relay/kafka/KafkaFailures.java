@@ -1,0 +1,72 @@
+package org.eeoutbox.relay.kafka;
+
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.errors.UnsupportedCompressionTypeException;
+import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+
+/** Classifies the producer's exceptions. Errors of a batch, a topic or the node's clock are never the event's. */
+final class KafkaFailures {
+
+    private static final List<Class<?>> OF_CHANNEL = List.of(
+            RetriableException.class,
+            AuthenticationException.class,
+            AuthorizationException.class,
+            ConfigException.class,
+            InterruptException.class,
+            InvalidProducerEpochException.class,
+            InvalidTimestampException.class,
+            InvalidTopicException.class,
+            OutOfOrderSequenceException.class,
+            PolicyViolationException.class,
+            ProducerFencedException.class,
+            RecordBatchTooLargeException.class,
+            UnsupportedCompressionTypeException.class,
+            UnsupportedForMessageFormatException.class,
+            UnsupportedVersionException.class);
+
+    private KafkaFailures() {}
+
+    static Optional<Trouble> classify(Throwable failure) {
+        if (failure instanceof RecordTooLargeException || failure instanceof SerializationException) {
+            return Optional.of(Trouble.PERMANENT);
+        }
+        // When a batch fails validation, only the text distinguishes bad timestamps, bad records and their neighbours.
+        String text = String.valueOf(failure.getMessage());
+        if (failure instanceof InvalidRecordException) {
+            return Optional.of(text.startsWith("Timestamp ") ? Trouble.CHANNEL : Trouble.UNKNOWN);
+        }
+        boolean neighbour = failure instanceof KafkaException && text.contains("because it was part of a batch");
+        return neighbour || OF_CHANNEL.stream().anyMatch(type -> type.isInstance(failure))
+                ? Optional.of(Trouble.CHANNEL)
+                : Optional.empty();
+    }
+
+    /**
+     * SmallRye caches a failure to create the producer, as for an unresolved host. And an idempotent producer whose first
+     * login failed never sends again (KAFKA-20237); timeouts may be the only sign of that.
+     */
+    static boolean mayBreakNewProducer(Throwable failure) {
+        return failure instanceof ConfigException
+                || failure instanceof AuthenticationException
+                || failure instanceof RetriableException;
+    }
+}
