@@ -1,8 +1,10 @@
 package org.eeoutbox.jpa;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -13,11 +15,24 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 
 /** InnoDB's deadlock 1213: the first writer of a new key rolls back while two others wait for it. */
 public final class FirstWriterRollback {
 
     private FirstWriterRollback() {}
+
+    /** Both waiters may succeed, so this repeats a round, which must use a fresh key, until one of them fails. */
+    public static RuntimeException victim(Callable<List<RuntimeException>> round) throws Exception {
+        List<RuntimeException> failures = List.of();
+        for (int i = 0; i < 50 && failures.isEmpty(); i++) {
+            failures = round.call();
+        }
+        assertThat(failures).hasSize(1);
+        assertThat(SqlErrors.cause(failures.get(0)).map(SQLException::getErrorCode))
+                .contains(1213);
+        return failures.get(0);
+    }
 
     /** Runs the work in three such transactions. A waiter that fails runs it again; returns those failures. */
     public static List<RuntimeException> provoke(InnoDbServer server, Consumer<Connection> work) throws Exception {

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -45,7 +44,7 @@ final class BlockedTable {
 
     /** Records a failed event as holding its aggregate, or as skipped. A repeated failure changes nothing. */
     void block(Row row, boolean held) throws SQLException {
-        Key key = row.aggregate();
+        BlockedAggregates.Key key = row.aggregate();
         UUID id = row.event().id();
         if (exists(key, " AND held = " + held + " AND event_id = ?", id)) {
             return;
@@ -58,7 +57,7 @@ final class BlockedTable {
     }
 
     /** The row stays until the next event has told its consumers which sequence came before. */
-    void markSkipped(Key key) throws SQLException {
+    void markSkipped(BlockedAggregates.Key key) throws SQLException {
         String update = "UPDATE outbox_blocked SET held = FALSE, since = CURRENT_TIMESTAMP" + AGGREGATE;
         change(update, shard.channel(), key.type(), key.id());
     }
@@ -76,12 +75,12 @@ final class BlockedTable {
         return row.event().sequence().orElseThrow();
     }
 
-    private boolean exists(Key key, String and, Object value) throws SQLException {
+    private boolean exists(BlockedAggregates.Key key, String and, Object value) throws SQLException {
         return sql.exists(
                 "SELECT 1 FROM outbox_blocked" + AGGREGATE + and, shard.channel(), key.type(), key.id(), value);
     }
 
-    private boolean delete(Key key, String and, Object value) throws SQLException {
+    private boolean delete(BlockedAggregates.Key key, String and, Object value) throws SQLException {
         return change("DELETE FROM outbox_blocked" + AGGREGATE + and, shard.channel(), key.type(), key.id(), value);
     }
 

@@ -17,7 +17,6 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventState;
@@ -173,7 +172,7 @@ public final class Transitions {
     }
 
     /** Parked events keep their positions, so they come before whatever was captured since. */
-    private int unpark(Key key) throws SQLException {
+    private int unpark(BlockedAggregates.Key key) throws SQLException {
         String parked = "channel = ? AND aggregatetype = ? AND aggregateid = ? AND reason = '" + Waiting.BLOCKED
                 + "' AND position > ?";
         String next = "SELECT position FROM outbox_waiting WHERE " + parked + " ORDER BY position"
@@ -211,7 +210,7 @@ public final class Transitions {
     }
 
     /** Uses the claim's index, since an index by aggregate would slow down every event. */
-    private boolean hasPredecessor(Key key, OutboxEvent event) throws SQLException {
+    private boolean hasPredecessor(BlockedAggregates.Key key, OutboxEvent event) throws SQLException {
         String query = "SELECT 1 FROM outbox_event WHERE channel = ? AND shard = ? AND position < ?"
                 + " AND aggregatetype = ? AND aggregateid = ? AND sequence IS NOT NULL" + dialect.limit(1);
         return sql.exists(query, shard.channel(), shard.shard(), event.position(), key.type(), key.id());
@@ -242,7 +241,7 @@ public final class Transitions {
     public int skip(AggregateKey aggregate, UUID id) throws SQLException {
         String failure = ", attempts, COALESCE(error_kind, 'skipped'), COALESCE(error, ?)";
         quarantine(WAITING, id, ALL + failure, "An operator skipped it before it was tried.");
-        Key key = new Key(aggregate.type(), aggregate.id());
+        BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);
         return unpark(key);
     }

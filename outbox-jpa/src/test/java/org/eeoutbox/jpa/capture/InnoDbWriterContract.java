@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.jpa.FirstWriterRollback;
 import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,14 +46,16 @@ abstract class InnoDbWriterContract extends WriterContract {
     void theVictimOfADeadlockOnANewCounterIsToldToRetryAndLeavesNoGap() throws Exception {
         Schema schema = deployed(application());
 
-        List<RuntimeException> failures =
-                FirstWriterRollback.provoke(server(), connection -> write(connection, schema, message("new")));
+        RuntimeException victim = FirstWriterRollback.victim(() -> {
+            String key = UUID.randomUUID().toString();
+            List<RuntimeException> failures =
+                    FirstWriterRollback.provoke(server(), connection -> write(connection, schema, message(key)));
 
-        assertThat(labels(publish(relay(schema)))).containsExactly("new:1", "new:2");
-        assertThat(failures).hasSize(1);
-        assertThat(SqlErrors.cause(failures.get(0)).map(SQLException::getErrorCode))
-                .contains(1213);
-        assertThat(failures.get(0))
+            assertThat(labels(publish(relay(schema)))).containsExactly(key + ":1", key + ":2");
+            return failures;
+        });
+
+        assertThat(victim)
                 .isInstanceOf(OutboxCaptureException.class)
                 .hasMessageContaining("Retry the whole transaction");
     }

@@ -16,7 +16,6 @@ import org.eeoutbox.jpa.FirstWriterRollback;
 import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.Test;
@@ -40,20 +39,23 @@ abstract class InnoDbInboxContract extends InboxContract {
     @ValueSource(booleans = {true, false})
     void theVictimOfADeadlockOnANewKeyIsToldToRetry(boolean sameEvent) throws Exception {
         Schema schema = new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT);
-        List<Arrival> arrivals = new CopyOnWriteArrayList<>();
+        RuntimeException victim = FirstWriterRollback.victim(() -> {
+            String key = UUID.randomUUID().toString();
+            Position position = new Position("/shop", "order", key, 1, OptionalLong.of(0));
+            List<Arrival> arrivals = new CopyOnWriteArrayList<>();
 
-        List<RuntimeException> failures = FirstWriterRollback.provoke(server(), connection -> {
-            ReceivedEvent event =
-                    ReceivedEvent.of(sameEvent ? "one" : UUID.randomUUID().toString());
-            arrivals.add(new InboxTable(new TransactionSql.ByConnection(connection), schema, "billing")
-                    .receive(event, POSITION));
+            List<RuntimeException> failures = FirstWriterRollback.provoke(server(), connection -> {
+                ReceivedEvent event =
+                        ReceivedEvent.of(sameEvent ? key : UUID.randomUUID().toString());
+                arrivals.add(new InboxTable(new TransactionSql.ByConnection(connection), schema, "billing")
+                        .receive(event, position));
+            });
+
+            assertThat(arrivals).extracting(Arrival::isDuplicate).containsExactly(false, false, sameEvent);
+            return failures;
         });
 
-        assertThat(arrivals).extracting(Arrival::isDuplicate).containsExactly(false, false, sameEvent);
-        assertThat(failures).hasSize(1);
-        assertThat(SqlErrors.cause(failures.get(0)).map(SQLException::getErrorCode))
-                .contains(1213);
-        assertThat(failures.get(0)).isInstanceOf(OutboxStoreException.class).hasMessageContaining("Retry the delivery");
+        assertThat(victim).isInstanceOf(OutboxStoreException.class).hasMessageContaining("Retry the delivery");
     }
 
     @Test

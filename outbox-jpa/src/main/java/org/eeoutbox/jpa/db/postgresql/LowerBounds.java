@@ -129,8 +129,8 @@ final class LowerBounds {
     synchronized Bound of(ShardId shard, long number) {
         String server = awaited == null ? null : awaited.server();
         Bound known = bounds.get(shard);
-        boolean holds = known != null && known.number() == number;
-        return new Bound(shard, server, number, holds ? known.from() : 0, complete);
+        long from = known != null && known.number() == number ? known.from() : 0;
+        return new Bound(shard, server, number, from, complete);
     }
 
     /** A shard was read in this way; the first and the last position that were found, or 0 for none. */

@@ -60,7 +60,7 @@ class LowerBoundsTest {
     @Test
     void aBoundRisesThoughSomethingIsAlwaysPrepared() {
         for (int i = 1; i < 10; i++) {
-            claim("s -1/" + i, 10 * i, 10 * i + 9);
+            claim("s -1/" + i, 10L * i, 10L * i + 9);
         }
         assertThat(from(0)).isPositive();
     }
@@ -132,7 +132,7 @@ class LowerBoundsTest {
     @Test
     void slicesGoDownFromTheBoundAndAreAsLargeAsTheyAreQuick() {
         for (int i = 1; i < 5; i++) {
-            claim("s", 10_000 * i, 10_000 * i + 9);
+            claim("s", 10_000L * i, 10_000L * i + 9);
         }
         List<Long> begins = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
@@ -155,7 +155,7 @@ class LowerBoundsTest {
         bounds.looked(bounds.look(), "s");
         bounds.read(bounds.of(quiet, 0), 1, 1);
         for (int i = 1; i < 5; i++) {
-            claim("s", 10_000_000 * i, 10_000_000 * i + 9);
+            claim("s", 10_000_000L * i, 10_000_000L * i + 9);
         }
         List<Slice> slices = bounds.slices();
         assertThat(slices).hasSize(2);
@@ -170,7 +170,7 @@ class LowerBoundsTest {
 
     private void rise() {
         for (int i = 1; i < 5; i++) {
-            claim("s", 10 * i, 10 * i + 9);
+            claim("s", 10L * i, 10L * i + 9);
         }
     }
 
