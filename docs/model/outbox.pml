@@ -228,7 +228,7 @@ inline clearBlock(g)
 	blockState[g] = FREE; blockEvent[g] = 0; blockSeq[g] = 0; blockPrev[g] = 0
 }
 
-/* Settlement.unpark, Blocks.leaveOut: rows keep their positions. */
+/* Transitions.unpark: rows keep their positions. */
 inline unpark(g)
 {
 	for (k : 0 .. MOST - 1) {
@@ -259,7 +259,7 @@ inline park(r)
 	(IN_WAITING(e) && (place[e] == REPLAY) == ((ME.replays & BIT(e)) != 0) \
 		&& (place[e] != REPLAY || attempts[e] == ME.tried[e]))
 
-/* Settlement.published */
+/* Transitions.publish */
 inline settlePublished(r, e)
 {
 	unconfirmed = unconfirmed || !(delivered & BIT(e));
@@ -287,12 +287,12 @@ inline settlePublished(r, e)
 	fi
 }
 
-/* Settlement.hasGoneOnPast: a later event was left out, so this one is a copy, of what a crash of the database brought
+/* BlockedTable.hasSkippedLater: a later event was left out, so this one is a copy, of what a crash of the database brought
    back. */
 #define GONE_ON_PAST(e) \
 	(blockState[agg[e]] == LEFT && blockSeq[agg[e]] > seq[e] && mutant != OLDER_REPLACES_LEFT)
 
-/* Settlement.fail; a is set if the row was still where it had been read. */
+/* Transitions.fail; a is set if the row was still where it had been read. */
 inline settleFailed(r, e)
 {
 	if
@@ -341,7 +341,7 @@ inline settleFailed(r, e)
 	fi
 }
 
-/* Settlement.apply, one transaction. Parks first. */
+/* Transitions.settle, one transaction. Parks first. */
 inline apply(r)
 {
 	if :: mutant != PARK_LAST -> park(r) :: else fi;
@@ -520,7 +520,7 @@ inline databaseCrash()
 	lock = 0
 }
 
-/* Settlement.needsLock */
+/* Transitions.needsLock */
 #define NEEDS_LOCK (ME.failed != 0 || (ME.confirmed & (ME.waits | ME.afterLeft)) != 0)
 
 proctype Relay_(byte r)
