@@ -55,8 +55,9 @@ public final class MariaDb implements DatabaseServer {
         String base = "--basedir=" + binaries.getBaseDir();
         server.initialize(
                 binaries.getExecutable(Executable.InstallDB).toPath(), List.of(base, "--force", "--skip-name-resolve"));
-        server.start(
-                binaries.getExecutable(Executable.Server).toPath(), List.of(base, "--skip-grant-tables"), dataSource());
+        // With TLS the server generates an RSA key at every start, which can take minutes on a busy machine.
+        List<String> options = List.of(base, "--skip-grant-tables", "--skip-ssl");
+        server.start(binaries.getExecutable(Executable.Server).toPath(), options, dataSource());
         started = true;
     }
 
