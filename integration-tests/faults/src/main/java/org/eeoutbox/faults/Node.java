@@ -12,6 +12,7 @@ import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Ports;
@@ -54,10 +55,12 @@ final class Node implements AutoCloseable {
 
     /** Without a timeout of the driver a thread waits for ever on a connection that is half open. */
     private JdbcResource throughProxy(JdbcResource direct) {
+        String timeouts = "?socketTimeout=10000&connectTimeout=5000";
         return switch (product) {
             case POSTGRESQL ->
                 direct.with("URL", url()).with("socketTimeout", "10").with("connectTimeout", "5");
-            case MARIADB, MYSQL -> direct.with("URL", url() + "?socketTimeout=10000&connectTimeout=5000");
+            case MARIADB -> direct.with("URL", url() + timeouts);
+            case MYSQL -> direct.with("URL", url() + timeouts + "&" + MySql.WITHOUT_TLS);
         };
     }
 

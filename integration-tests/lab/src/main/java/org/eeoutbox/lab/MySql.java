@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class MySql implements DatabaseServer {
 
+    /**
+     * URL parameters for a connection without TLS. Payara needs them: there the handshake fails with Connector/J's
+     * defaults.
+     */
+    public static final String WITHOUT_TLS = "sslMode=DISABLED&allowPublicKeyRetrieval=true";
+
     private static final String VERSION = "outbox.tests.mysql";
     private static final String PASSWORD = "mysql";
 
@@ -94,8 +100,7 @@ public final class MySql implements DatabaseServer {
     public DataSource dataSource(String database) {
         MysqlDataSource source = new MysqlDataSource();
         // A TLS handshake for every connection would be most of a test's time.
-        source.setUrl(
-                "jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?sslMode=DISABLED&allowPublicKeyRetrieval=true");
+        source.setUrl("jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?" + WITHOUT_TLS);
         source.setUser(user());
         source.setPassword(PASSWORD);
         return source;

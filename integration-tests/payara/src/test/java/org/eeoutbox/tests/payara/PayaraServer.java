@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MariaDb;
+import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.PayaraMicroJar;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.tests.Lab;
@@ -98,8 +99,9 @@ public final class PayaraServer implements Server {
 
     /** In a property list a bare colon or equals sign separates. */
     private static String login(DatabaseServer server) {
-        return "URL=" + server.jdbcUrl().replace(":", "\\:").replace("=", "\\=") + ":user=" + server.user()
-                + ":password=" + server.password();
+        String url = server.jdbcUrl() + (server instanceof MySql ? "?" + MySql.WITHOUT_TLS : "");
+        return "URL=" + url.replace(":", "\\:").replace("=", "\\=") + ":user=" + server.user() + ":password="
+                + server.password();
     }
 
     private static String pool(String jndiName, String dataSource, String type, int size, String properties) {
