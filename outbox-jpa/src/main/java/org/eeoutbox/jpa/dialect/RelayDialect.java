@@ -28,6 +28,9 @@ public interface RelayDialect {
         }
     }
 
+    /** Makes new positions follow those of waiting events, if recreating outbox_event can reset them. */
+    default void restorePositions(Sql sql) throws SQLException {}
+
     /**
      * Waits for a row lock and returns whether the row exists.
      *

@@ -84,6 +84,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         transaction("register the channels " + channels, sql -> {
             dialect.requireReadCommitted(sql.connection());
             Publishers.requireRelays(sql);
+            dialect.restorePositions(sql);
             for (String channel : new TreeSet<>(channels)) {
                 ShardNumbers.register(sql, channel, shards);
             }
