@@ -11,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -78,6 +79,12 @@ final class GraphWalk {
                     + ". Refer to the object by its id, or mark the back reference @JsonbTransient.");
         }
         problems.addAll(shape.problems);
+        shape.accessors.forEach((field, accessor) -> {
+            if (!Objects.equals(read(field, value), read(accessor, value))) {
+                problems.add("The payload has the field " + value.getClass().getName() + "." + field.getName()
+                        + ", not what its accessor returns. Change the value in the record's constructor.");
+            }
+        });
         for (Object element : elements(value)) {
             visitWritten(element);
         }

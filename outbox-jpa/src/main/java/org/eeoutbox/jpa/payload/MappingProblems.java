@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.payload;
 
+import jakarta.json.bind.annotation.JsonbProperty;
 import java.lang.annotation.Annotation;
 import java.nio.Buffer;
 import java.util.ArrayList;
@@ -7,8 +8,12 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.Sensitive;
 import org.eeoutbox.spi.EventClasses;
 
 /** Finds where JSON-B writes less or more of a class than its author evidently meant. */
@@ -16,7 +21,13 @@ final class MappingProblems {
 
     /** JSON-B treats these as beans, and writes {@code {"empty":false}} or the like. */
     private static final List<Class<?>> UNSUPPORTED = List.of(
-            StringBuilder.class, StringBuffer.class, BaseStream.class, Iterator.class, Buffer.class, BitSet.class);
+            StringBuilder.class,
+            StringBuffer.class,
+            BaseStream.class,
+            Iterator.class,
+            Buffer.class,
+            BitSet.class,
+            Pattern.class);
 
     private MappingProblems() {}
 
@@ -28,14 +39,22 @@ final class MappingProblems {
             if (property.isTransient()) {
                 continue;
             }
-            if (property.isVisible()) {
-                annotations(type, property)
-                        .filter(annotation -> hides(annotation, property.name))
+            if (property.has(AggregateId.class) && property.has(Sensitive.class)) {
+                problems.add(type.getName() + "." + property.name + " is @Sensitive, but as the aggregate id it is"
+                        + " published in clear text. Use an id that is no secret.");
+            }
+            if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
+                if (property.field != null && property.isVisible()) {
+                    problems.add("JSON-B writes only the elements of " + type.getName() + " and omits " + property.name
+                            + ". Use a record that holds both.");
+                }
+            } else if (property.isVisible()) {
+                ignoredAnnotations(type, property)
                         .findFirst()
                         .ifPresent(annotation -> problems.add("JSON-B ignores Jackson's @"
                                 + annotation.annotationType().getSimpleName() + " and writes " + type.getName() + "."
-                                + property.name + " into the payload. Use @JsonbTransient or @JsonbTypeSerializer, or"
-                                + " provide a PayloadSerializer bean that uses Jackson."));
+                                + property.name + " into the payload as it is. Use @JsonbTransient, @JsonbProperty or"
+                                + " @JsonbTypeSerializer, or provide a PayloadSerializer bean that uses Jackson."));
             } else if (!isIgnoredByJackson(property) && !hasGetter(property, properties)) {
                 dropped.add(property.name);
             }
@@ -63,16 +82,34 @@ final class MappingProblems {
                         && hides(annotation, property.name));
     }
 
-    private static Stream<Annotation> annotations(Class<?> type, Property property) {
-        return Stream.concat(
-                property.annotations.stream(),
-                EventClasses.hierarchy(type).stream().flatMap(owner -> Stream.of(owner.getAnnotations())));
+    private static Stream<Annotation> ignoredAnnotations(Class<?> type, Property property) {
+        // On a property, a list of names applies to the properties of its value.
+        Stream<Annotation> own = property.annotations.stream()
+                .filter(annotation -> hides(annotation, property.name)
+                        || (jacksonName(annotation).endsWith("Properties")
+                                && !names(annotation).isEmpty())
+                        || renames(annotation, property));
+        Stream<Annotation> ofClass = EventClasses.hierarchy(type).stream()
+                .flatMap(owner -> Stream.of(owner.getAnnotations()))
+                .filter(annotation -> hides(annotation, property.name));
+        Stream<Annotation> replacing = EventClasses.hierarchy(type).stream()
+                .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
+                .flatMap(method -> Stream.of(method.getAnnotations()))
+                .filter(annotation -> jacksonName(annotation).equals("JsonValue"));
+        return Stream.concat(own, Stream.concat(ofClass, replacing));
+    }
+
+    private static boolean renames(Annotation annotation, Property property) {
+        return jacksonName(annotation).equals("JsonProperty")
+                && !List.of("", property.name)
+                        .contains(attribute(annotation, "value").toString())
+                && !property.has(JsonbProperty.class);
     }
 
     /** Whether Jackson would omit or replace the property's value. By name, since Jackson is no dependency. */
     private static boolean hides(Annotation annotation, String property) {
         return switch (jacksonName(annotation)) {
-            case "JsonIgnore", "JsonIgnoreType" ->
+            case "JsonIgnore", "JsonIgnoreType", "JsonValue" ->
                 attribute(annotation, "value").equals(true);
             case "JsonIgnoreProperties" ->
                 names(annotation).contains(property)

@@ -59,7 +59,10 @@ final class Property {
         }
         Property property = found.get(method.getName());
         if (method.getName().matches("(get|is).*") && mayReturnApplicationObject(method)) {
-            if (property == null || property.getter != null) {
+            // JSON-B writes isOpen() as "open", as intended, but issuer() as "suer", except in a record.
+            boolean misread = method.getName().matches("(get|is)\\p{Ll}.*")
+                    && !method.getDeclaringClass().isRecord();
+            if (property == null || property.getter != null || misread) {
                 property = found.computeIfAbsent(propertyName(method), Property::new);
             }
             if (property.getter == null) {

@@ -8,9 +8,11 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,6 +40,9 @@ final class Shape {
     /** Their type arguments name the classes that are written instead. */
     final List<Class<?>> adapters = new ArrayList<>();
 
+    /** The text components of a record. JSON-B writes the field, also if the accessor masks it. */
+    final Map<Field, Method> accessors = new HashMap<>();
+
     final List<String> problems = new ArrayList<>();
 
     /** Whether application code decides what JSON-B writes. */
@@ -46,9 +51,7 @@ final class Shape {
     Shape(Class<?> type) {
         customised = EventClasses.hierarchy(type).stream().anyMatch(Shape::isCustomised);
         EventClasses.hierarchy(type).forEach(owner -> addAdapters(List.of(owner.getAnnotations())));
-        if (Enum.class.isAssignableFrom(type)
-                || Collection.class.isAssignableFrom(type)
-                || Map.class.isAssignableFrom(type)) {
+        if (Enum.class.isAssignableFrom(type)) {
             return;
         }
         Collection<Property> properties;
@@ -58,7 +61,9 @@ final class Shape {
             // A library's class that names an absent optional dependency. No serializer can reflect on it either.
             return;
         }
-        properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
+        if (!Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)) {
+            properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
+        }
         problems.addAll(MappingProblems.of(type, properties, customised));
     }
 
@@ -69,6 +74,11 @@ final class Shape {
             add(
                     property.isVisible() && !adapted ? written : indirect,
                     property.getter != null ? property.getter : property.field);
+            if (!adapted
+                    && property.field != null
+                    && property.field.getDeclaringClass().isRecord()) {
+                addAccessor(property.field);
+            }
             if (property.getter != null
                     && property.field != null
                     && !property.field.getType().equals(property.getter.getReturnType())) {
@@ -90,6 +100,18 @@ final class Shape {
                 && !isScalar(member instanceof Field field ? field.getType() : ((Method) member).getReturnType())
                 && member.trySetAccessible()) {
             members.add(member);
+        }
+    }
+
+    private void addAccessor(Field field) {
+        for (RecordComponent component : field.getDeclaringClass().getRecordComponents()) {
+            Method accessor = component.getAccessor();
+            if (component.getName().equals(field.getName())
+                    && field.getType() == String.class
+                    && field.trySetAccessible()
+                    && accessor.trySetAccessible()) {
+                accessors.put(field, accessor);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import jakarta.json.Json;
 import jakarta.json.bind.annotation.JsonbTransient;
 import java.net.URI;
@@ -16,9 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.Sensitive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,6 +53,42 @@ class MappingProblemsTest {
     @JsonIgnoreProperties("pin")
     record Listed(String id, String pin) {}
 
+    record Filtered(@JsonIgnoreProperties("pin") Object user) {}
+
+    record Renamed(@JsonProperty("order_id") String id) {}
+
+    record Replaced(String pan) {
+        @JsonValue
+        String masked() {
+            return "****";
+        }
+    }
+
+    record Masked(String pan) {
+        @Override
+        public String pan() {
+            return "*".repeat(pan.length());
+        }
+    }
+
+    record SecretId(@AggregateId @Sensitive String iban) {}
+
+    record Book(String isbn) {}
+
+    public static class Card {
+        String issuer;
+
+        public String issuer() {
+            return issuer;
+        }
+    }
+
+    public static class Page extends ArrayList<String> {
+        private static final long serialVersionUID = 1;
+
+        public int total;
+    }
+
     record Holder(List<Object> parts) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -73,6 +113,12 @@ class MappingProblemsTest {
 
     static Stream<Arguments> problems() {
         return Stream.of(
+                Arguments.of(new Filtered(null), "Filtered.user", "@JsonbTransient"),
+                Arguments.of(new Renamed("1"), "Renamed.id", "@JsonbProperty"),
+                Arguments.of(new Replaced("s3cret"), "Replaced.pan", "@JsonbTypeSerializer"),
+                Arguments.of(new Card(), "[issuer]", "public getters"),
+                Arguments.of(new Page(), "omits total", "Use a record"),
+                Arguments.of(Pattern.compile("s3cret"), "Pattern", "Use a String"),
                 Arguments.of(new Fluent(), "[id] of " + Fluent.class.getName(), "public getters"),
                 Arguments.of(new Partly(), "[id] of " + Partly.class.getName(), "public getters"),
                 Arguments.of(CharBuffer.wrap("s3cret"), "CharBuffer", "Use a String"),
@@ -102,9 +148,25 @@ class MappingProblemsTest {
     }
 
     @Test
+    void anAccessorThatMasksItsFieldIsReported() {
+        assertThat(warningsOfTwoEvents(new Masked("s3cret")))
+                .singleElement()
+                .asString()
+                .contains("Masked.pan", "constructor")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void aSensitiveAggregateIdIsReported() {
+        assertThatThrownBy(() -> new Protection(JSONB, Optional.empty(), true).check(SecretId.class))
+                .hasMessageContaining("clear text");
+    }
+
+    @Test
     void completeClassesCauseNoWarning() {
         assertThat(warningsOfTwoEvents(
                         new Complete(),
+                        new Book("978"),
                         Duration.ZERO,
                         URI.create("urn:a"),
                         Thread.State.NEW,
