@@ -1,7 +1,6 @@
 package org.eeoutbox.cli;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -100,7 +99,7 @@ final class DatabaseOptions {
             throw bad("there is no file " + passwordFile + " that can be read");
         }
         try {
-            return Files.readString(passwordFile, StandardCharsets.UTF_8)
+            return TextFile.decode(Files.readAllBytes(passwordFile))
                     .lines()
                     .findFirst()
                     .orElse("");

@@ -3,7 +3,7 @@ package org.eeoutbox.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.operations.EventContent;
@@ -73,7 +73,15 @@ final class ShowCommand extends DatabaseCommand {
 
     private void write(byte[] bytes) {
         try {
-            Files.write(payloadFile, bytes, StandardOpenOption.CREATE_NEW);
+            if (decrypt
+                    && payloadFile.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.createFile(
+                        payloadFile,
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            } else {
+                Files.createFile(payloadFile);
+            }
+            Files.write(payloadFile, bytes);
         } catch (IOException e) {
             throw bad("the payload cannot be written: " + e);
         }

@@ -11,6 +11,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -183,6 +184,7 @@ class OutboxctlIT {
         Path clear = directory.resolve("clear.json");
         ctl("show", POISON.toString(), "--payload-file", clear.toString(), "--decrypt", "--keys-file", keys);
         assertThat(clear).hasSameBinaryContentAs(file);
+        assertThat(Files.getPosixFilePermissions(clear)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
