@@ -44,7 +44,8 @@ public final class LedgerBinding implements BrokerBinding {
         public Object message(OutboxEvent event, CloudEventAttributes cloudEvent) {
             Map<String, String> attributes = new HashMap<>(event.message().headers());
             cloudEvent.forEach(event, attributes::put);
-            return Message.of(event.message().aggregateId()).addMetadata(new LedgerConnector.Entry(attributes));
+            return Message.of(event.message().payload().orElse(new byte[0]))
+                    .addMetadata(new LedgerConnector.Entry(attributes));
         }
 
         @Override

@@ -48,11 +48,12 @@ public class LedgerConnector implements OutboundConnector {
         return new AssertSubscriber<Message<?>>(Long.MAX_VALUE) {
             @Override
             public synchronized void onItem(Message<?> message) {
-                if (!sync || message.getPayload().equals("invalid")) {
+                Entry entry = message.getMetadata(Entry.class).orElseThrow();
+                if (!sync || "invalid".equals(entry.attributes().get("subject"))) {
                     cancel();
                     message.nack(new IllegalStateException(new IllegalArgumentException("invalid entry")));
                 } else {
-                    ledger.entries.add(message.getMetadata(Entry.class).orElseThrow());
+                    ledger.entries.add(entry);
                     message.ack();
                 }
             }

@@ -60,7 +60,7 @@ final class Node implements AutoCloseable {
             case POSTGRESQL ->
                 direct.with("URL", url()).with("socketTimeout", "10").with("connectTimeout", "5");
             case MARIADB -> direct.with("URL", url() + timeouts);
-            case MYSQL -> direct.with("URL", url() + timeouts + "&" + MySql.WITHOUT_TLS);
+            case MYSQL -> direct.with("URL", url() + timeouts + "&" + MySql.NO_CLIENT_CERTIFICATE);
         };
     }
 

@@ -19,11 +19,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class MySql implements DatabaseServer {
 
-    /**
-     * URL parameters for a connection without TLS. Payara needs them: there the handshake fails with Connector/J's
-     * defaults.
-     */
-    public static final String WITHOUT_TLS = "sslMode=DISABLED&allowPublicKeyRetrieval=true";
+    /** A URL parameter for Payara. Without it Connector/J uses the server's key store, and the TLS handshake fails. */
+    public static final String NO_CLIENT_CERTIFICATE = "fallbackToSystemKeyStore=false";
 
     private static final String VERSION = "outbox.tests.mysql";
     private static final String PASSWORD = "mysql";
@@ -100,7 +97,7 @@ public final class MySql implements DatabaseServer {
     public DataSource dataSource(String database) {
         MysqlDataSource source = new MysqlDataSource();
         // A TLS handshake for every connection would be most of a test's time.
-        source.setUrl("jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?" + WITHOUT_TLS);
+        source.setUrl("jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?" + NO_CLIENT_CERTIFICATE);
         source.setUser(user());
         source.setPassword(PASSWORD);
         return source;

@@ -99,7 +99,7 @@ public final class PayaraServer implements Server {
 
     /** In a property list a bare colon or equals sign separates. */
     private static String login(DatabaseServer server) {
-        String url = server.jdbcUrl() + (server instanceof MySql ? "?" + MySql.WITHOUT_TLS : "");
+        String url = server.jdbcUrl() + (server instanceof MySql ? "?" + MySql.NO_CLIENT_CERTIFICATE : "");
         return "URL=" + url.replace(":", "\\:").replace("=", "\\=") + ":user=" + server.user() + ":password="
                 + server.password();
     }
