@@ -13,7 +13,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.ra</automatic.module.name>
-    <it.smoke>FollowerIT</it.smoke>
   </properties>
 
   <dependencies>
