@@ -85,7 +85,9 @@ public final class MariaDbServer extends InnoDbServer {
 
         /** The server that makes the system tables removes the temporary ones of another process that does so too. */
         private void installAlone() throws ManagedProcessException {
-            Path lock = Path.of(System.getProperty("java.io.tmpdir"), "outbox-tests-mariadb.lock");
+            Path lock = Path.of(
+                    System.getProperty("java.io.tmpdir"),
+                    "outbox-tests-mariadb-" + System.getProperty("user.name") + ".lock");
             try (FileChannel file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 file.lock();
                 install();
