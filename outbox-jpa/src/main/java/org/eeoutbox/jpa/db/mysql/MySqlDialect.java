@@ -21,9 +21,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class MySqlDialect extends InnoDbDialect {
 
-    /** Where v1.sql starts the AUTO_INCREMENT of outbox_waiting. Lower positions come from outbox_event. */
-    private static final long FIRST_WAITING_POSITION = 4_000_000_000_000_000L;
-
     @Override
     public Release minimum() {
         return new Release("MySQL", 8, 4);
@@ -80,9 +77,8 @@ public final class MySqlDialect extends InnoDbDialect {
     /** An explicit value raises AUTO_INCREMENT without the ALTER privilege. No other transaction sees the row. */
     @Override
     public void restorePositions(Sql sql) throws SQLException {
-        String query = "SELECT MAX(position) FROM outbox_waiting WHERE position < ?";
-        long last =
-                sql.first(row -> row.getLong(1), query, FIRST_WAITING_POSITION).orElse(0L);
+        String query = "SELECT MAX(position) FROM outbox_waiting WHERE reason = 'blocked'";
+        long last = sql.first(row -> row.getLong(1), query).orElse(0L);
         if (last > 0) {
             UUID id = UUID.randomUUID();
             sql.update(
