@@ -12,6 +12,10 @@
   <name>EE Outbox examples</name>
   <description>EE Outbox examples.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <modules>
     <module>orders</module>
     <module>billing</module>
