@@ -76,6 +76,11 @@
       </dependency>
       <dependency>
         <groupId>org.eeoutbox</groupId>
+        <artifactId>outbox-store-contract</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eeoutbox</groupId>
         <artifactId>outbox-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
