@@ -16,7 +16,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "Events of {{ $labels.channel }} are stored, and no relay runs or the database does not answer it."
+          summary: "Events of {{ $labels.channel }} are being stored, but no relay is running or can reach the database."
       - alert: OutboxBacklogGrows
         expr: max by (channel) (outbox_backlog) > 10000 and max by (channel) (deriv(outbox_backlog[10m])) > 0
         for: 10m
@@ -28,18 +28,18 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The broker or the connector of {{ $labels.channel }} takes nothing."
+          summary: "Channel {{ $labels.channel }} is unavailable."
       - alert: OutboxEventInQuarantine
         expr: max by (channel) (outbox_quarantine) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.channel }} has events that were given up; someone has to decide."
+          summary: "{{ $labels.channel }} has quarantined events. Republish or discard them."
       - alert: OutboxAggregatesStandStill
         expr: max by (channel) (outbox_blocked_aggregates) > 100
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "More than 100 aggregates of {{ $labels.channel }} wait behind a failed event."
+          summary: "More than 100 aggregates of {{ $labels.channel }} are blocked by failed events or by rollout."
       - alert: OutboxPublishFailures
         expr: sum by (channel, kind) (rate(outbox_publish_failures_total[5m])) > 1
         for: 5m
@@ -50,7 +50,7 @@ groups:
         expr: sum by (reason) (increase(outbox_events_rejected_total[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "Events were refused where they were fired: {{ $labels.reason }}."
+          summary: "Events were rejected by fire or append: {{ $labels.reason }}."
       - alert: OutboxChannelPausedForLong
         expr: max by (channel) (outbox_channel_paused) > 0
         for: 1h
@@ -62,7 +62,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The database keeps {{ $value | humanize1024 }}B of its log for the outbox, which does not read it."
+          summary: "PostgreSQL retains {{ $value | humanize1024 }}B of WAL for the outbox replication slot."
       - alert: OutboxConsumerFails
         expr: max by (consumer) (outbox_consumer_failing) > 0
         for: 2m
@@ -73,4 +73,4 @@ groups:
         expr: sum by (consumer) (increase(outbox_inbox_deliveries{kind=~"gap|inversion"}[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.consumer }} gets events out of their order."
+          summary: "{{ $labels.consumer }} receives events out of order."
