@@ -19,7 +19,8 @@ public final class KnownKeys {
             Pattern.compile("outbox\\.channel\\.(.+)\\.(max-rate|on-quarantine|rollout)");
 
     /** Keys of one consumer. */
-    private static final Pattern OF_CONSUMER = Pattern.compile("outbox\\.inbox\\..+\\.order");
+    private static final Pattern OF_CONSUMER =
+            Pattern.compile("outbox\\.(inbox\\..+\\.order|consumer\\..+\\.(unknown-types|on-failure))");
 
     /** What Kubernetes sets for a service whose name begins like our keys. */
     private static final Pattern OF_KUBERNETES =
@@ -27,13 +28,15 @@ public final class KnownKeys {
 
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
-            Pattern.compile("OUTBOX_(CHANNEL_.+_(MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER)");
+            Pattern.compile("OUTBOX_(CHANNEL_.+_(MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
+                    + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE))");
 
     private static final List<String> KEYS = List.of(
             "outbox.attempts.max",
             "outbox.attempts.max-delay",
             "outbox.attempts.min-delay",
             "outbox.audit.retention",
+            "outbox.capture",
             "outbox.cdc.check-interval",
             "outbox.cdc.create",
             "outbox.cdc.password",
@@ -45,6 +48,8 @@ public final class KnownKeys {
             "outbox.channel.<name>.on-quarantine",
             "outbox.channel.<name>.rollout",
             Channels.CHANNELS_KEY,
+            "outbox.consumer.<channel>.on-failure",
+            "outbox.consumer.<channel>.unknown-types",
             Channels.DEFAULT_CHANNEL_KEY,
             "outbox.external.publication",
             "outbox.external.slot",
