@@ -146,6 +146,7 @@ public final class AesGcmProtector implements PayloadProtector {
      * @return what {@link #protect} was given
      * @throws OutboxPayloadException if the key is not known here, or the payload was changed or is none of ours
      */
+    @Override
     public byte[] reveal(byte[] payload) {
         int length = payload.length == 0 ? 0 : payload[0];
         int head = 1 + length + NONCE;

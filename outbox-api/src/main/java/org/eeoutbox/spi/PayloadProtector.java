@@ -1,5 +1,7 @@
 package org.eeoutbox.spi;
 
+import org.eeoutbox.OutboxPayloadException;
+
 /**
  * Makes payloads with {@link org.eeoutbox.Sensitive} content unreadable before they are stored. A CDI bean of this type
  * is taken, otherwise {@link AesGcmProtector} if {@value AesGcmProtector#KEYS_KEY} is set.
@@ -25,4 +27,15 @@ public interface PayloadProtector {
      *     {@link org.eeoutbox.OutboxPayloadException}
      */
     byte[] protect(byte[] payload);
+
+    /**
+     * Reverses {@link #protect} for typed consumers, on their threads.
+     *
+     * @param payload what was published with {@link #contentType()}
+     * @return the original bytes
+     * @throws OutboxPayloadException if that is not possible; by default always
+     */
+    default byte[] reveal(byte[] payload) {
+        throw new OutboxPayloadException(getClass().getName() + " cannot decrypt. Override its method reveal.");
+    }
 }

@@ -1,0 +1,111 @@
+package org.eeoutbox;
+
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The CloudEvents attributes and the headers of a delivered event, whatever its transport. An optional parameter of a
+ * typed consumer:
+ *
+ * <pre>{@code
+ * @Incoming("orders")
+ * @Idempotent("billing")
+ * public void on(OrderPlaced event, EventMetadata metadata) {
+ *     bill(event, metadata.header("tenant").orElseThrow());
+ * }
+ * }</pre>
+ *
+ * <p>An instance may be a view of the broker's message. Copy the values that you need after the call.
+ */
+@NullMarked
+public interface EventMetadata {
+
+    /**
+     * Creates metadata, for example to call a consumer in a test.
+     *
+     * @param attributes CloudEvents attributes by bare name, such as {@code id} and {@code type}
+     * @param headers other headers
+     * @return an immutable copy
+     */
+    static EventMetadata of(Map<String, String> attributes, Map<String, String> headers) {
+        return new FixedMetadata(Map.copyOf(attributes), Map.copyOf(headers));
+    }
+
+    /**
+     * Reads a CloudEvents attribute or extension.
+     *
+     * @param name the bare name, such as {@code source}, {@code sequence} or {@code datacontenttype}
+     * @return empty if the event has none
+     */
+    Optional<String> attribute(String name);
+
+    /**
+     * Reads a header that the producer has added.
+     *
+     * @param name the header's exact name
+     * @return empty if the event has none
+     */
+    Optional<String> header(String name);
+
+    /**
+     * Identifies the event.
+     *
+     * @return the same id at every delivery
+     * @throws OutboxMessageException if the message is no CloudEvent
+     */
+    default String id() {
+        return required("id");
+    }
+
+    /**
+     * Names the kind of event.
+     *
+     * @return a name such as {@code order.placed}
+     * @throws OutboxMessageException if the message is no CloudEvent
+     */
+    default String type() {
+        return required("type");
+    }
+
+    /**
+     * Reads the schema version with which the event was published, before any upcasting.
+     *
+     * @return 1 if the event has no {@code schemaversion}
+     * @throws OutboxMessageException if the attribute is no number
+     */
+    default int version() {
+        try {
+            return Integer.parseInt(attribute("schemaversion").orElse("1").strip());
+        } catch (NumberFormatException e) {
+            throw new OutboxMessageException("The event's 'schemaversion' is not a whole number. Fix its producer.");
+        }
+    }
+
+    /**
+     * Identifies the event's aggregate.
+     *
+     * @return the attribute {@code subject}, which every event from an outbox has
+     */
+    default Optional<String> aggregateId() {
+        return attribute("subject");
+    }
+
+    /**
+     * Reads when the event was fired.
+     *
+     * @return the attribute {@code time}, which every event from an outbox has
+     * @throws java.time.format.DateTimeParseException if the attribute is no RFC 3339 timestamp
+     */
+    default Optional<Instant> time() {
+        return attribute("time").map(text -> OffsetDateTime.parse(text).toInstant());
+    }
+
+    private String required(String name) {
+        return attribute(name)
+                .orElseThrow(() -> new OutboxMessageException("The message has no CloudEvents attribute '" + name
+                        + "'. Let its producer send it (on Kafka: ce_" + name + ")."));
+    }
+}

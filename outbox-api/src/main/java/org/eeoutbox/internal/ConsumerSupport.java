@@ -1,0 +1,42 @@
+package org.eeoutbox.internal;
+
+import java.lang.reflect.Type;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.NullMarked;
+
+/** What the relay's dispatcher needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
+@NullMarked
+public interface ConsumerSupport {
+
+    /**
+     * Reads a message of any connector.
+     *
+     * @param message a Reactive Messaging {@code Message}
+     * @return its event
+     */
+    Envelope read(Object message);
+
+    /**
+     * Reads JSON by the rules with which capture writes it.
+     *
+     * @param payload JSON in UTF-8
+     * @param type what to create
+     * @return the object
+     */
+    Object fromJson(byte[] payload, Type type);
+
+    /**
+     * Advances a consumer's order check past an event that it does not take, which would otherwise look like a gap.
+     *
+     * @param event the event
+     * @param consumer the name in {@code @Idempotent}
+     */
+    void skip(EventMetadata event, String consumer);
+
+    /**
+     * Counts a failure that occurred before the consumer was called.
+     *
+     * @param consumer the name in {@code @Idempotent}
+     */
+    void failed(String consumer);
+}

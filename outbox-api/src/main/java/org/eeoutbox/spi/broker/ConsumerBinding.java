@@ -1,0 +1,63 @@
+package org.eeoutbox.spi.broker;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Configures a connector's incoming channels for typed consumers. Optional: without a binding, the application
+ * configures the channel in full. Register an implementation in
+ * {@code META-INF/services/org.eeoutbox.spi.broker.ConsumerBinding}. It must load without the broker's client library.
+ */
+public interface ConsumerBinding {
+
+    /**
+     * The configuration of one channel.
+     *
+     * @param name the channel's name
+     * @param connector the connector's name
+     * @param attributes the channel's and its connector's attributes, by bare name
+     * @param maps finds a configuration map by its {@code @Identifier}; gives an empty map if there is none, or if beans
+     *     do not exist yet
+     */
+    record Settings(
+            String name,
+            String connector,
+            Map<String, String> attributes,
+            Function<String, Map<String, Object>> maps) {}
+
+    /**
+     * Selects this binding for a channel.
+     *
+     * @param connector the channel's {@code connector} attribute
+     * @return whether this binding handles that connector
+     */
+    boolean supports(String connector);
+
+    /**
+     * Supplies attributes that the application's own override.
+     *
+     * @param incoming the channel
+     * @param group names the channel's consumers; the same on every node and after a restart
+     * @return values by bare name
+     */
+    Map<String, String> defaults(Settings incoming, String group);
+
+    /**
+     * Decides whether a method that takes an application's class needs the outbox to deserialize for it.
+     *
+     * @param incoming the channel
+     * @return {@code true} if the connector delivers only bytes or text
+     */
+    boolean deliversRawPayloads(Settings incoming);
+
+    /**
+     * Derives an incoming channel on which the application receives what it publishes.
+     *
+     * @param outgoing a channel of the outbox
+     * @return the incoming channel's attributes; empty, the default, if it would take messages from other receivers
+     */
+    default Optional<Map<String, String>> loopback(Settings outgoing) {
+        return Optional.empty();
+    }
+}
