@@ -9,7 +9,7 @@
 
   <artifactId>outbox-store-contract</artifactId>
   <name>EE Outbox store contract</name>
-  <description>The contract test for an OutboxStore.</description>
+  <description>The contract tests for an OutboxStore. Part of outbox-testing.</description>
 
   <properties>
     <automatic.module.name>org.eeoutbox.testing</automatic.module.name>
@@ -19,6 +19,15 @@
     <dependency>
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>compile</scope>
     </dependency>
   </dependencies>
 
