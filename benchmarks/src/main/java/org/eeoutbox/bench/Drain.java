@@ -71,7 +71,7 @@ final class Drain {
         double seconds = (System.nanoTime() - begin) / 1e9;
         relay.stop(Duration.ofSeconds(5));
         if (sent.get() < events) {
-            throw new IllegalStateException("Only " + sent + " of " + events + " events left.");
+            throw new IllegalStateException("Only " + sent + " of " + events + " events were published.");
         }
         return new Measure(events / seconds, store.meanClaimMillis("orders"));
     }
@@ -116,10 +116,10 @@ final class Drain {
 
     private CompletableFuture<Void> publish(OutboxEvent event, AtomicLong sent) {
         if (event.channel().equals("dead")) {
-            return CompletableFuture.failedFuture(new IllegalStateException("The broker is away."));
+            return CompletableFuture.failedFuture(new IllegalStateException("The broker is unavailable."));
         }
         if (event.message().type().equals("poison")) {
-            return CompletableFuture.failedFuture(new IllegalStateException("Nobody takes this."));
+            return CompletableFuture.failedFuture(new IllegalStateException("Poison event."));
         }
         CompletableFuture<Void> answer = new CompletableFuture<>();
         producer.send(

@@ -92,13 +92,12 @@ final class ScaleBenchmark implements AutoCloseable {
             for (int i = 0; i < WARM_UP; i++) {
                 free.drain();
             }
-            System.out.println(
-                    "| burden | throughput, ratio to none | time of a claim, ratio to none | events/s without |");
+            System.out.println("| condition | throughput ratio | claim time ratio | baseline events/s |");
             System.out.println("|---|---|---|---|");
             Map<String, Burden> burdens = new LinkedHashMap<>();
             burdens.put("10,000 blocked aggregates of 40 events", ScaleBenchmark::blockedAggregates);
-            burdens.put("another channel that is down, with 1,000,000 events", ScaleBenchmark::deadChannel);
-            burdens.put("1 poisoned event among them", ScaleBenchmark::poisonedEvent);
+            burdens.put("an unavailable channel with 1,000,000 events", ScaleBenchmark::deadChannel);
+            burdens.put("one poison event", ScaleBenchmark::poisonedEvent);
             for (Map.Entry<String, Burden> burden : burdens.entrySet()) {
                 try (ScaleBenchmark burdened = new ScaleBenchmark(postgres, "burdened", producer)) {
                     compare(burden.getKey(), burden.getValue(), burdened, free, rounds);

@@ -62,7 +62,7 @@ final class ThrottleBenchmark {
 
     private void run(int rounds) throws Exception {
         beside(BACKLOG, 0);
-        System.out.println("| max-rate | events/s | transactions/s, ratio to none | slowest 1 %, ratio to none |");
+        System.out.println("| max-rate | events/s | transactions/s vs idle | p99 vs idle |");
         System.out.println("|---|---|---|---|");
         for (int rate : new int[] {0, 10_000, 4_000, 1_000}) {
             List<Double> events = new ArrayList<>();

@@ -159,7 +159,7 @@ final class HandWritten implements Contender {
                 answer.get();
             }
         } catch (InterruptedException | ExecutionException e) {
-            throw new IllegalStateException("Kafka did not take a record", e);
+            throw new IllegalStateException("Kafka rejected a record", e);
         }
         return positions;
     }

@@ -3,25 +3,37 @@ package org.eeoutbox.bench.compare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Puts the figures of a recorded run into docs/benchmarks.md, each part between its markers. */
 final class Page {
 
-    private static final Pattern PART = Pattern.compile("(<!-- (\\w+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
+    private static final Pattern PART =
+            Pattern.compile("(<!-- (\\w+)(?:: ([^\n]+))? -->\n).*?(<!-- end -->)", Pattern.DOTALL);
 
     private Page() {}
 
     /** Takes the record and the page. */
     public static void main(String[] arguments) throws IOException {
         Path page = Path.of(arguments[1]);
-        Files.writeString(page, render(Files.readString(page), Report.read(Path.of(arguments[0]))));
+        Report report = Report.read(Path.of(arguments[0]));
+        Files.writeString(page, render(Files.readString(page), report));
+        Files.writeString(page.resolveSibling("benchmarks.svg"), Chart.svg(report));
     }
 
     static String render(String page, Report report) {
         return PART.matcher(page)
                 .replaceAll(part -> Matcher.quoteReplacement(
-                        part.group(1) + "\n" + report.part(part.group(2)).strip() + "\n\n" + part.group(3)));
+                        part.group(1) + "\n" + content(part, report).strip() + "\n\n" + part.group(4)));
+    }
+
+    /** A marker is {@code name}, or {@code name: column; column} to select columns. */
+    private static String content(MatchResult marker, Report report) {
+        String name = marker.group(2);
+        String selection = marker.group(3);
+        return selection == null ? report.part(name) : report.part(name, List.of(selection.split("; ", -1)));
     }
 }

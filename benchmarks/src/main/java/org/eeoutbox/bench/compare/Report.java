@@ -22,22 +22,22 @@ import java.util.stream.Stream;
 final class Report {
 
     private static final String[][] MEANINGS = {
-        {"drain_vs_gruelbox", "speed of a backlog, gruelbox's outbox = 1"},
-        {"drain_vs_debezium", "speed of a backlog, Debezium's engine = 1"},
-        {"drain_vs_hand", "speed of a backlog, by hand without marking = 1"},
-        {"drain_hot_vs_gruelbox", "speed of a backlog of few aggregates, gruelbox's outbox = 1"},
-        {"latency200_p50_ms", "from commit to consumer at 200 events/s, half of them"},
-        {"latency200_p99_ms", "the same, 99 % of them"},
-        {"latency200_vs_gruelbox", "half of them, gruelbox's outbox = 1; less is better"},
-        {"capture_unordered", "transactions that fire an event, persisting one by hand = 1"},
-        {"capture_ordered", "the same, with an order"},
-        {"claim_degradation", "time of a look for events beside a large history, fresh tables = 1; less is better"},
-        {"drain_growth", "speed with ten times the backlog, an ordinary one = 1"},
-        {"idle_statements_per_s", "statements while there is nothing to do"},
-        {"interference_speed", "an application's transactions beside a backlog, without one = 1"},
-        {"sustained_per_s", "the highest steady rate"},
-        {"overload_throughput", "throughput at 1.2 times that rate, before = 1"},
-        {"overload_back_s", "seconds until latency is back after that"},
+        {"drain_vs_gruelbox", "backlog throughput vs gruelbox"},
+        {"drain_vs_debezium", "backlog throughput vs Debezium"},
+        {"drain_vs_hand", "backlog throughput vs hand-read"},
+        {"drain_hot_vs_gruelbox", "backlog throughput with few aggregates vs gruelbox"},
+        {"latency200_p50_ms", "p50 from commit to consumer at 200 events/s"},
+        {"latency200_p99_ms", "p99 from commit to consumer at 200 events/s"},
+        {"latency200_vs_gruelbox", "p50 vs gruelbox; lower is better"},
+        {"capture_unordered", "unordered capture throughput vs em.persist"},
+        {"capture_ordered", "ordered capture throughput vs em.persist"},
+        {"claim_degradation", "poll time with a large history vs fresh tables; lower is better"},
+        {"drain_growth", "throughput with a large backlog vs the standard one"},
+        {"idle_statements_per_s", "statements per second while idle"},
+        {"interference_speed", "application throughput during a drain vs idle"},
+        {"sustained_per_s", "highest sustained rate"},
+        {"overload_throughput", "throughput at 1.2 times that rate vs sustained"},
+        {"overload_back_s", "seconds until latency recovers from overload"},
     };
 
     /** Always there, in this order; null when a run has not measured them. */
@@ -59,10 +59,21 @@ final class Report {
         return table;
     }
 
-    void headline(String key, OptionalDouble figure) {
+    Table table(String name) {
+        if (!tables.containsKey(name)) {
+            throw new IllegalArgumentException("The record has no table " + name);
+        }
+        return tables.get(name);
+    }
+
+    private static void requireHeadline(String key) {
         if (!HEADLINE.contains(key)) {
             throw new IllegalArgumentException("No such headline: " + key);
         }
+    }
+
+    void headline(String key, OptionalDouble figure) {
+        requireHeadline(key);
         boolean usable = figure.isPresent() && Double.isFinite(figure.getAsDouble());
         headline.put(key, usable ? figure : OptionalDouble.empty());
     }
@@ -110,16 +121,24 @@ final class Report {
         if (name.equals("headline")) {
             return summary();
         }
-        if (!tables.containsKey(name)) {
-            throw new IllegalArgumentException("The record has no table " + name);
-        }
-        return tables.get(name).markdown();
+        return table(name).markdown();
+    }
+
+    /** Selected keys of the headline, or selected columns of a table. */
+    String part(String name, List<String> shown) {
+        return name.equals("headline") ? summary(shown) : table(name).markdown(shown);
     }
 
     /** The ratios that matter, as far as they were measured. */
     String summary() {
-        StringBuilder text = new StringBuilder("\n| headline | | |\n|---|---|---|\n");
-        for (String[] meaning : MEANINGS) {
+        return summary(HEADLINE);
+    }
+
+    private String summary(List<String> keys) {
+        StringBuilder text = new StringBuilder("\n| headline | value | meaning |\n|---|---|---|\n");
+        for (String key : keys) {
+            requireHeadline(key);
+            String[] meaning = MEANINGS[HEADLINE.indexOf(key)];
             headline(meaning[0])
                     .ifPresent(figure -> text.append(
                             String.format(Locale.ROOT, "| `%s` | %.2f | %s |%n", meaning[0], figure, meaning[1])));

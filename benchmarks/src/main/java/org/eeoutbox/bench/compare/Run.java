@@ -89,7 +89,7 @@ final class Run {
     }
 
     private Table backlog(Kind kind, Work work) throws Exception {
-        Table table = report.table(kind.name(), "A backlog leaves: " + work, CONTENDER);
+        Table table = report.table(kind.name(), "Draining " + work, CONTENDER);
         drain.measure(table, work, plan.rounds());
         return table;
     }
@@ -121,7 +121,7 @@ final class Run {
     }
 
     private void capture() throws Exception {
-        Table table = report.table("capture", "Transactions that fire an event, the relay off", "transaction");
+        Table table = report.table("capture", "Capture throughput with the relay off", "transaction");
         new Capture(lab.storing()).measure(table, plan.captures());
         report.headline("capture_unordered", table.median(Capture.UNORDERED, Capture.RATIO));
         report.headline("capture_ordered", table.median(Capture.ORDERED, Capture.RATIO));
@@ -132,7 +132,7 @@ final class Run {
         if (outbox.isPresent()) {
             PayaraOutbox contender = outbox.get().getKey();
             Drain alone = new Drain(Map.of(contender, outbox.get().getValue()), lab.broker(), failures);
-            Table table = report.table("growth", "EE Outbox and the size of the backlog", "events");
+            Table table = report.table("growth", "EE Outbox by backlog size", "events");
             Work ordinary = new Work(plan.backlog(), AGGREGATES);
             Work large = new Work(plan.large(), AGGREGATES);
             for (Work work : new Work[] {ordinary, large, ordinary}) {
@@ -151,8 +151,7 @@ final class Run {
 
     private void profile() throws Exception {
         Work work = new Work(plan.backlog(), AGGREGATES);
-        Table table =
-                report.table("profile", "Where the time of a backlog goes, µs/event: " + work, "thread or statement");
+        Table table = report.table("profile", "Drain profile, µs/event: " + work, "thread or statement");
         for (String name : new String[] {OUTBOX, THROUGHPUT}) {
             Optional<Map.Entry<PayaraOutbox, Topic>> outbox = lab.outbox(name);
             if (outbox.isPresent()) {
@@ -164,7 +163,7 @@ final class Run {
     private void claim() throws Exception {
         Optional<Map.Entry<PayaraOutbox, Topic>> outbox = lab.outbox(OUTBOX);
         if (outbox.isPresent()) {
-            Table table = report.table("claim", "EE Outbox looks for events at 200 events/s", "tables");
+            Table table = report.table("claim", "Poll duration at 200 events/s", "tables");
             Claim claim = new Claim(outbox.get().getKey(), outbox.get().getValue());
             String burdened = claim.measure(table, plan);
             report.headline("claim_degradation", table.ratio(burdened, Claim.FRESH, Claim.MEAN));
@@ -172,30 +171,25 @@ final class Run {
     }
 
     private void rest() throws Exception {
-        Table table = report.table("rest", "Nothing to do for " + plan.idle() + " s", CONTENDER);
+        Table table = report.table("rest", "Idle for " + plan.idle() + " s", CONTENDER);
         new Rest(steady().keySet(), failures).measure(table, plan.idle());
         report.headline("idle_statements_per_s", table.median(OUTBOX, Rest.STATEMENTS));
     }
 
     private void interference() throws Exception {
-        Table table = report.table(
-                "interference", "Eight connections of an application, beside a backlog that leaves", CONTENDER);
+        Table table = report.table("interference", "Application performance during a drain", CONTENDER);
         new Interference(lab.contenders(), failures)
                 .measure(table, new Work(2 * plan.backlog(), AGGREGATES), plan.rounds());
         report.headline("interference_speed", table.median(OUTBOX, Interference.SPEED));
     }
 
     private void deployment() throws Exception {
-        Table table = report.table("deployment", "An application is deployed in Payara Micro", "application");
+        Table table = report.table("deployment", "Deployment on Payara Micro", "application");
         new Deployment(lab).measure(table, plan.rounds());
     }
 
     private void overload() throws Exception {
-        Table table = report.table(
-                "overload",
-                "The highest steady rate with p99 of 250 ms at most, ten events in each transaction, and 1.2 times as much with"
-                        + " fifty in each",
-                CONTENDER);
+        Table table = report.table("overload", "Sustained rate and overload", CONTENDER);
         Overload overload = new Overload(traffic, plan.stress());
         traffic.warmUp(steady());
         for (Map.Entry<Writing, Topic> entry : steady().entrySet()) {

@@ -85,12 +85,20 @@ final class Table {
 
     /** Medians, with the least and the greatest of several rounds. */
     String markdown() {
+        return markdown(List.copyOf(columns));
+    }
+
+    /** The same for selected columns, which must exist. */
+    String markdown(List<String> shown) {
+        if (!columns.containsAll(shown)) {
+            throw new IllegalArgumentException("Cannot show " + shown + ": '" + title + "' has the columns " + columns);
+        }
         StringBuilder text = new StringBuilder(title).append("\n\n| ").append(corner);
-        columns.forEach(column -> text.append(" | ").append(column));
-        text.append(" |\n|---").append("|---".repeat(columns.size())).append("|\n");
+        shown.forEach(column -> text.append(" | ").append(Labels.of(column)));
+        text.append(" |\n|---").append("|---".repeat(shown.size())).append("|\n");
         rows.forEach((row, cells) -> {
-            text.append("| ").append(row);
-            columns.forEach(column -> text.append(" | ").append(words(cell(row, column))));
+            text.append("| ").append(Labels.of(row));
+            shown.forEach(column -> text.append(" | ").append(words(cell(row, column))));
             text.append(" |\n");
         });
         return text.toString();
@@ -106,7 +114,7 @@ final class Table {
         return least.equals(most) ? median : median + " (" + least + "–" + most + ")";
     }
 
-    private static String words(double figure) {
+    static String words(double figure) {
         return String.format(
                 Locale.ROOT, figure >= 100 || figure == 0 ? "%,.0f" : figure >= 10 ? "%.1f" : "%.2f", figure);
     }

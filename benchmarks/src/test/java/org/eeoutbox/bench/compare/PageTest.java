@@ -19,6 +19,39 @@ class PageTest {
     }
 
     @Test
+    void theChartMatchesTheRecord() throws Exception {
+        assertThat(Chart.svg(Report.read(Path.of("recorded.json"))))
+                .as("docs/benchmarks.svg; 'bin/bench page' renders it")
+                .isEqualTo(Files.readString(Path.of("../docs/benchmarks.svg")));
+    }
+
+    @Test
+    void barsAreProportionalAndMissingFiguresAreMarked() throws Exception {
+        Report report = Report.read(Path.of("recorded.json"));
+        Table drain = report.table("drain", "Drain", "contender");
+        drain.add("outbox", "events/s", 100);
+        drain.add("debezium", "events/s", 300);
+
+        assertThat(Chart.svg(report))
+                .containsPattern("EE Outbox.*width=\"70\".*>100<")
+                .containsPattern("Debezium.*width=\"210\".*>300<")
+                .containsPattern("gruelbox.*width=\"0\".*>not measured<");
+    }
+
+    @Test
+    void aMarkerSelectsColumnsByTheirJsonKeys() {
+        Report report = new Report();
+        Table table = report.table("latency", "Latency", "contender");
+        table.add("outbox", "p50, ms", 100);
+        table.add("outbox", "most, ms", 200);
+
+        assertThat(Page.render("<!-- latency: most, ms -->\n<!-- end -->", report))
+                .contains("| contender | max, ms |\n|---|---|\n| outbox | 200 |\n");
+        assertThatThrownBy(() -> Page.render("<!-- latency: p75 -->\n<!-- end -->", report))
+                .hasMessageContainingAll("p75", "p50, ms");
+    }
+
+    @Test
     void replacesOnlyWhatIsBetweenMarkers() {
         Report report = new Report();
         report.table("drain", "How fast", "contender").add("outbox", "events/s", 200);
