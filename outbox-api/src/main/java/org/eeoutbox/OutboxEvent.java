@@ -46,7 +46,7 @@ public record OutboxEvent(
         requireNonNull(previousSequence, "previousSequence");
         requireNonNull(occurredAt, "occurredAt");
         if (message.channel().isEmpty()) {
-            throw new IllegalArgumentException("A stored event has a channel; " + id + " has none.");
+            throw new IllegalArgumentException("A stored event needs a channel; " + id + " has none.");
         }
     }
 

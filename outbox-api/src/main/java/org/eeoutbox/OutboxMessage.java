@@ -67,7 +67,7 @@ public final class OutboxMessage {
         this.headers = Collections.unmodifiableMap(new TreeMap<>(builder.headers));
         this.availableAt = builder.availableAt;
         if (availableAt != null && ordered) {
-            throw new OutboxMessageException("The event of type '" + type + "' is to leave at " + availableAt
+            throw new OutboxMessageException("The event of type '" + type + "' is delayed until " + availableAt
                     + " and ordered, so later events of its aggregate would wait for it. Call unordered().");
         }
         int length = 0;
@@ -76,13 +76,13 @@ public final class OutboxMessage {
         }
         if (length > MAX_HEADERS) {
             throw new OutboxMessageException("The headers of the event of type '" + type + "' have " + length
-                    + " characters together, and at most " + MAX_HEADERS
-                    + " can be. Put the content into the payload.");
+                    + " characters in total; the limit is " + MAX_HEADERS
+                    + ". Put the content into the payload.");
         }
         if (availableAt != null && (availableAt.isBefore(EARLIEST) || availableAt.isAfter(LATEST))) {
-            throw new OutboxMessageException("The event of type '" + type + "' is to leave at " + availableAt
+            throw new OutboxMessageException("The event of type '" + type + "' is delayed until " + availableAt
                     + ", which not every database can store. Give a time from " + EARLIEST + " to " + LATEST
-                    + ", or none if it may leave at once.");
+                    + ", or none to publish it immediately.");
         }
     }
 
@@ -375,9 +375,9 @@ public final class OutboxMessage {
             if (!HEADER_NAME.matcher(requireNonNull(name, "name")).matches()
                     || name.startsWith("ce_")
                     || name.equalsIgnoreCase("content-type")) {
-                throw new OutboxMessageException("'" + name + "' is no name for a header of an outbox event:"
-                        + " use letters, digits, '.', '_', '-', at most 100 of them, no 'ce_' at the start,"
-                        + " and not 'content-type', which comes from the payload.");
+                throw new OutboxMessageException("'" + name
+                        + "' is not a valid header name: use up to 100 letters, digits, '.', '_' or '-'. The prefix"
+                        + " 'ce_' is reserved, and 'content-type' comes from the payload.");
             }
             if (value == null || !Utf8.canEncode(value)) {
                 throw new OutboxMessageException("The header '" + name + "' of an outbox event has "

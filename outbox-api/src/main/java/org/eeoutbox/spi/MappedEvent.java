@@ -81,10 +81,9 @@ public final class MappedEvent {
         for (String name : config.getPropertyNames()) {
             if (name.startsWith(KnownKeys.variable(PREFIX + '"'))
                     && starts.stream().noneMatch(name::startsWith)) {
-                strangers.add(
-                        "The environment variable '" + name + "' maps no event class, since it cannot tell its name;"
-                                + " write at least one key " + PREFIX + "\"<class>\".<attribute> into"
-                                + " META-INF/microprofile-config.properties.");
+                strangers.add("The environment variable '" + name
+                        + "' maps no event class, because the class name cannot be derived from it; write at least one key "
+                        + PREFIX + "\"<class>\".<attribute> into" + " META-INF/microprofile-config.properties.");
             }
         }
         return strangers;

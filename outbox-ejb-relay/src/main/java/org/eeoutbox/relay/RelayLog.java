@@ -9,59 +9,61 @@ import java.lang.System.Logger.Level;
  */
 public enum RelayLog {
     /** The relay runs. */
-    STARTED(200, Level.INFO, "The relay serves the channels %s with %s."),
+    STARTED(200, Level.INFO, "Relay started for channels %s with %s."),
     /** It has ended. */
     STOPPED(201, Level.INFO, "The relay has stopped."),
     /** Another part of the system publishes. */
     OFF(202, Level.INFO, "The relay is off ('outbox.relay=off'): events are stored and not published by this node."),
     /** Nothing to serve. */
-    NO_CHANNELS(203, Level.INFO, "The relay has no channel to serve: no event class and no 'outbox.channels'."),
+    NO_CHANNELS(
+            203,
+            Level.INFO,
+            "The relay has no channels. Annotate an event class with @Outboxed, or set 'outbox.channels'."),
     /** Allowed, but not good. */
     CHANNEL_SETTING(204, Level.WARNING, "%s"),
     /** Who takes the numbers. */
-    METRICS(205, Level.INFO, "Metrics of the outbox are with %s."),
+    METRICS(205, Level.INFO, "Exporting metrics through %s."),
     /** Something outside the outbox publishes. */
     EXTERNAL(
             206,
             Level.INFO,
-            "An external reader publishes ('outbox.relay=external'); this node stores events and removes what is read."),
+            "An external reader publishes ('outbox.relay=external'); this node stores events and "
+                    + "deletes them once they are read."),
     /** Sends fail. */
-    SEND_FAILED(210, Level.WARNING, "Channel '%s' did not take event %s: %s%s"),
+    SEND_FAILED(210, Level.WARNING, "Channel '%s' failed to send event %s: %s%s"),
     /** No send succeeds. */
-    PAUSED(211, Level.WARNING, "Channel '%s' takes nothing; events wait in the outbox until it does: %s%s"),
+    PAUSED(211, Level.WARNING, "Channel '%s' is unavailable; events stay in the outbox until it recovers: %s%s"),
     /** The channel is back. */
-    RESUMED(212, Level.INFO, "Channel '%s' takes events again."),
+    RESUMED(212, Level.INFO, "Channel '%s' is available again."),
     /** The broker is slow. */
     HOLD_ENDED(
             213,
             Level.WARNING,
-            "Channel '%s' has not answered to %s events of shard %s in time; they and what stands behind them wait until it"
-                    + " does. Its broker is slow, away, or not where the channel's configuration says.%s"),
+            "Channel '%s' has not acked %s events of shard %s in time; they and their successors "
+                    + "wait. Check that the broker is running, is not overloaded, and has the configured "
+                    + "address.%s"),
     /** A duplicate is likely. */
     ACKED_TOO_LATE(
-            214, Level.WARNING, "Channel '%s' confirmed event %s after its time-out; it may be published twice.%s"),
+            214, Level.WARNING, "Channel '%s' acked event %s after the send timeout; it may be published twice.%s"),
     /** A duplicate is likely. */
     SETTLED_ELSEWHERE(
             215,
             Level.WARNING,
-            "%2$s events of channel '%1$s' were settled by another relay, or by this one, whose connection broke;"
-                    + " they may be published twice.%3$s"),
+            "%2$s events of channel '%1$s' were already settled, by another relay or before a "
+                    + "connection failure; they may be published twice.%3$s"),
     /** An event failed through its own fault. */
-    POSTPONED(
-            216,
-            Level.WARNING,
-            "Event %2$s of channel '%1$s' is tried again in %4$s; it has failed %3$s times by itself.%5$s"),
+    POSTPONED(216, Level.WARNING, "Event %2$s of channel '%1$s' failed on attempt %3$s; retrying in %4$s.%5$s"),
     /** An event was given up. */
     QUARANTINED(
             217,
             Level.ERROR,
-            "Event %2$s of channel '%1$s' is in quarantine after %3$s attempts (%4$s); an operator has to decide.%5$s"),
+            "Event %2$s of channel '%1$s' is in quarantine after %3$s attempts (%4$s). Inspect it "
+                    + "with 'outboxctl show', then republish or discard it.%5$s"),
     /** A channel that had been given up works again. */
     RECONNECTED(
             218,
             Level.WARNING,
-            "The connector had cancelled the channel '%s', given no answer or never got through; it is asked for"
-                    + " another."),
+            "Reconnecting channel '%s': the connector cancelled it, stopped responding or never connected."),
     /** A connector's client could not be managed. */
     CONNECTOR_FAILED(
             219,
@@ -81,16 +83,17 @@ public enum RelayLog {
             "Topic '%s' rejects this node's timestamps, so records now get the broker's time. Synchronise the"
                     + " clocks. %s"),
     /** A fault in the relay or its surroundings. */
-    WORKER_FAILED(230, Level.ERROR, "A worker of channel '%s' met an unexpected fault and goes on.%s"),
+    WORKER_FAILED(230, Level.ERROR, "Unexpected error in a worker of channel '%s'; the worker continues.%s"),
     /** The heartbeat went wrong. */
-    HEARTBEAT_FAILED(231, Level.ERROR, "The relay's heartbeat met an unexpected fault and goes on."),
+    HEARTBEAT_FAILED(231, Level.ERROR, "Unexpected error in the relay's heartbeat; the relay continues."),
     /** What watches the relay went wrong. */
     WATCH_FAILED(232, Level.WARNING, "The relay runs without %s, which failed to start."),
     /** The end of the grace. */
     STOPPED_UNANSWERED(
             240,
             Level.WARNING,
-            "Channel '%s' stops with %s events unanswered; they stay in the outbox and may be published twice.");
+            "Channel '%s' is stopping with %s unacked events; they stay in the outbox and may be "
+                    + "published twice.");
 
     private static final Logger LOGGER = System.getLogger("org.eeoutbox.relay");
 

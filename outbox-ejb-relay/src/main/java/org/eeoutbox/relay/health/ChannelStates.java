@@ -60,12 +60,11 @@ public final class ChannelStates implements RelayListener {
         State state = states.get(channel);
         int unanswered = state.unanswered.get();
         if (state.open && (state.hasWork || unanswered > 0)) {
-            return Optional.of("takes nothing");
+            return Optional.of("unavailable");
         }
         long silence = clock.getAsLong() - state.progressAt;
         return unanswered > 0 && silence > PATIENCE.toNanos()
-                ? Optional.of(
-                        "has not answered for " + Duration.ofNanos(silence).toSeconds() + " s")
+                ? Optional.of("no ack for " + Duration.ofNanos(silence).toSeconds() + " s")
                 : Optional.empty();
     }
 

@@ -152,7 +152,7 @@ public final class Vitals {
             return told;
         }
         if (unreachable.contains(channel) && !states.hasConfirmedWithin(channel, fresh)) {
-            return Optional.of("has no broker that can be reached");
+            return Optional.of("broker unreachable");
         }
         return standing.flatMap(this::tooOld);
     }
@@ -160,6 +160,6 @@ public final class Vitals {
     private Optional<String> tooOld(Standing standing) {
         return standing.oldestAge()
                 .filter(age -> !settings.maxAge().isZero() && age.compareTo(settings.maxAge()) > 0)
-                .map(age -> "has an event that waits for " + age.toSeconds() + " s");
+                .map(age -> "oldest event has waited " + age.toSeconds() + " s");
     }
 }

@@ -10,83 +10,62 @@ public enum Metric {
     /** Committed. */
     CAPTURED(Kind.COUNTER, "outbox.events.captured", "Events that this node has captured and committed", "channel"),
     /** Refused by capture. */
-    REJECTED(Kind.COUNTER, "outbox.events.rejected", "Events that capture has refused inside fire or append", "reason"),
+    REJECTED(Kind.COUNTER, "outbox.events.rejected", "Events rejected by fire or append", "reason"),
     /** Confirmed by the broker. */
-    PUBLISHED(Kind.COUNTER, "outbox.events.published", "Events that the broker has confirmed to this node", "channel"),
+    PUBLISHED(Kind.COUNTER, "outbox.events.published", "Events published by this node and acked", "channel"),
     /** Not confirmed. */
-    FAILURES(
-            Kind.COUNTER,
-            "outbox.publish.failures",
-            "Sends that were refused, or not confirmed in time",
-            "channel",
-            "kind"),
+    FAILURES(Kind.COUNTER, "outbox.publish.failures", "Sends that were nacked or timed out", "channel", "kind"),
     /** To be tried again. */
-    RETRIES(
-            Kind.COUNTER,
-            "outbox.events.retried",
-            "Failed attempts of events, through their own fault, that another attempt follows",
-            "channel"),
+    RETRIES(Kind.COUNTER, "outbox.events.retried", "Event-specific failures that will be retried", "channel"),
     /** Given up. */
-    QUARANTINED(Kind.COUNTER, "outbox.events.quarantined", "Events that this node has put into quarantine", "channel"),
+    QUARANTINED(Kind.COUNTER, "outbox.events.quarantined", "Events quarantined by this node", "channel"),
     /** Sent again at an operator's request. */
-    REPLAYED(
-            Kind.COUNTER,
-            "outbox.events.replayed",
-            "Replayed events that the broker has confirmed to this node",
-            "channel"),
+    REPLAYED(Kind.COUNTER, "outbox.events.replayed", "Events replayed by this node and acked", "channel"),
     /** What may leave. */
-    BACKLOG(Kind.GAUGE, "outbox.backlog", "Events that may leave now, of all nodes", "channel"),
+    BACKLOG(Kind.GAUGE, "outbox.backlog", "Publishable events, cluster-wide", "channel"),
     /** Since when the first of them waits. */
     OLDEST_AGE(
-            Kind.GAUGE_OF_SECONDS,
-            "outbox.oldest.age",
-            "Age of the oldest event that may leave now, of all nodes",
-            "channel"),
+            Kind.GAUGE_OF_SECONDS, "outbox.oldest.age", "Age of the oldest publishable event, cluster-wide", "channel"),
     /** What may not leave yet. */
-    WAITING(Kind.GAUGE, "outbox.waiting", "Events that may not leave yet, of all nodes", "channel"),
+    WAITING(Kind.GAUGE, "outbox.waiting", "Events that are not yet publishable, cluster-wide", "channel"),
     /** Aggregates that stand still. */
-    BLOCKED(
-            Kind.GAUGE,
-            "outbox.blocked.aggregates",
-            "Aggregates whose next event cannot follow, of all nodes",
-            "channel"),
+    BLOCKED(Kind.GAUGE, "outbox.blocked.aggregates", "Blocked aggregates, cluster-wide", "channel"),
     /** What waits for an operator. */
-    QUARANTINE(Kind.GAUGE, "outbox.quarantine", "Events in quarantine, of all nodes", "channel"),
+    QUARANTINE(Kind.GAUGE, "outbox.quarantine", "Events in quarantine, cluster-wide", "channel"),
     /** Paused by an operator. */
     PAUSED(Kind.GAUGE, "outbox.channel.paused", "1 while an operator has paused the channel", "channel"),
     /** Paused by the relay. */
-    BREAKER(Kind.GAUGE, "outbox.breaker.open", "1 while the channel takes nothing from this node", "channel"),
+    BREAKER(Kind.GAUGE, "outbox.breaker.open", "1 while the channel is unavailable to this node", "channel"),
     /** From the commit to the confirmation. */
     LATENCY(
             Kind.TIMER,
             "outbox.commit.to.ack",
-            "Time from the commit to the broker's confirmation, of events that this node has captured and published",
+            "Time from commit to ack, for events captured and published by this node",
             "channel"),
     /** From the hand-over to the confirmation. */
-    SEND_TIME(Kind.TIMER, "outbox.send", "Time from the hand-over to the broker's confirmation", "channel"),
+    SEND_TIME(Kind.TIMER, "outbox.send", "Time from send to ack", "channel"),
     /** How much a claim reads. */
-    BATCH_SIZE(Kind.DISTRIBUTION, "outbox.batch.size", "Events of a claim that found any", "channel"),
+    BATCH_SIZE(Kind.DISTRIBUTION, "outbox.batch.size", "Events per non-empty claim", "channel"),
     /** What consumers have met; read when it is asked for, so its kind is that of what is read. */
     INBOX(
             Kind.GAUGE,
             "outbox.inbox.deliveries",
-            "Deliveries to the consumers of this node since it started, by what became of them",
+            "Deliveries to this node's consumers since startup, by outcome",
             "consumer",
             "kind"),
     /** Whether somebody has to look after a consumer. */
     CONSUMER_FAILING(
             Kind.GAUGE, "outbox.consumer.failing", "1 while the last delivery to the consumer has failed", "consumer"),
     /** Whether the adapter is at work. */
-    LOG_FOLLOWED(Kind.GAUGE, "outbox.log.followed", "1 while this node hears of every commit by the database's log"),
+    LOG_FOLLOWED(Kind.GAUGE, "outbox.log.followed", "1 while this node streams the WAL"),
     /** What is to be read. */
-    LOG_LAG(Kind.GAUGE, "outbox.log.lag.bytes", "Bytes of the database's log that this node has not confirmed"),
+    LOG_LAG(Kind.GAUGE, "outbox.log.lag.bytes", "Bytes of WAL that this node has not confirmed"),
     /** What cannot be removed. */
-    LOG_RETAINED(
-            Kind.GAUGE, "outbox.log.retained.bytes", "Bytes of log that the database's server keeps for the adapter"),
+    LOG_RETAINED(Kind.GAUGE, "outbox.log.retained.bytes", "Bytes of WAL retained for the replication slot"),
     /** What is being worked on. */
-    LOG_DELAY(Kind.GAUGE_OF_SECONDS, "outbox.log.delay", "For how long something in the log has not been taken"),
+    LOG_DELAY(Kind.GAUGE_OF_SECONDS, "outbox.log.delay", "How long WAL has been waiting to be processed"),
     /** How the log is kept. */
-    LOG_WAL(Kind.GAUGE, "outbox.log.wal", "1 for how the database's server keeps the adapter's log", "status");
+    LOG_WAL(Kind.GAUGE, "outbox.log.wal", "1 for the replication slot's current wal_status", "status");
 
     /** How a metric moves. */
     public enum Kind {

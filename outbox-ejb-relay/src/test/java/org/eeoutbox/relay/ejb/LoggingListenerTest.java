@@ -82,16 +82,16 @@ class LoggingListenerTest {
 
         assertThat(lines)
                 .containsExactly(
-                        "OUTBOX-210 Channel 'orders' did not take event 01938a3e-7c00-7000-8000-000000000001:"
+                        "OUTBOX-210 Channel 'orders' failed to send event 01938a3e-7c00-7000-8000-000000000001:"
                                 + " java.util.concurrent.TimeoutException: no answer",
-                        "OUTBOX-211 Channel 'orders' takes nothing; events wait in the outbox until it does:"
+                        "OUTBOX-211 Channel 'orders' is unavailable; events stay in the outbox until it recovers:"
                                 + " java.util.concurrent.TimeoutException: no answer",
                         "OUTBOX-220 The relay cannot use the outbox tables and keeps trying:"
                                 + " java.lang.IllegalStateException: away",
-                        "OUTBOX-213 Channel 'orders' has not answered to 500 events of shard 3"
-                                + " in time; they and what stands behind them wait until it does. Its broker is slow,"
-                                + " away, or not where the channel's configuration says.",
-                        "OUTBOX-212 Channel 'orders' takes events again.",
+                        "OUTBOX-213 Channel 'orders' has not acked 500 events of shard 3"
+                                + " in time; they and their successors wait. Check that the broker is running,"
+                                + " is not overloaded, and has the configured address.",
+                        "OUTBOX-212 Channel 'orders' is available again.",
                         "OUTBOX-221 The relay can use the outbox tables again.");
     }
 
@@ -173,10 +173,10 @@ class LoggingListenerTest {
         listener.workerFailed("orders", new IllegalStateException("bug"));
         assertThat(lines)
                 .containsExactly(
-                        "OUTBOX-215 2 events of channel 'orders' were settled by another relay, or by this one, whose"
-                                + " connection broke; they may be published twice.",
-                        "OUTBOX-240 Channel 'orders' stops with 4 events unanswered; they stay in the outbox and"
+                        "OUTBOX-215 2 events of channel 'orders' were already settled, by another relay or before a"
+                                + " connection failure; they may be published twice.",
+                        "OUTBOX-240 Channel 'orders' is stopping with 4 unacked events; they stay in the outbox and"
                                 + " may be published twice.",
-                        "OUTBOX-230 A worker of channel 'orders' met an unexpected fault and goes on.");
+                        "OUTBOX-230 Unexpected error in a worker of channel 'orders'; the worker continues.");
     }
 }

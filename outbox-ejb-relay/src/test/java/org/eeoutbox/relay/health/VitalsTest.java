@@ -104,7 +104,7 @@ class VitalsTest {
         assertThat(vitals.channels().up()).isTrue();
         pass(Duration.ofSeconds(2));
         assertThat(vitals.channels().up()).isFalse();
-        assertThat(vitals.channels().data()).containsEntry("orders", "has not answered for 11 s");
+        assertThat(vitals.channels().data()).containsEntry("orders", "no ack for 11 s");
         states.acked(EVENT, 1);
         assertThat(vitals.channels().up()).isTrue();
     }
@@ -134,7 +134,7 @@ class VitalsTest {
         standing = standing(Duration.ofMinutes(11), false);
         assertThat(vitals(false).channels().up()).isFalse();
         assertThat(vitals(true).channels().up()).as("reported only").isTrue();
-        assertThat(vitals(true).channels().data()).containsEntry("orders", "has an event that waits for 660 s");
+        assertThat(vitals(true).channels().data()).containsEntry("orders", "oldest event has waited 660 s");
         standing = standing(Duration.ofMinutes(11), true);
         assertThat(vitals(false).channels().up()).isTrue();
         assertThat(vitals(false).channels().data()).containsEntry("orders", "paused by an operator");

@@ -71,8 +71,8 @@ public final class ReadEvents implements ExternalReader {
         return schema.dialect()
                 .readerProgress(transactions, reader.slot(), reader.publication(), history, nanoClock)
                 .orElseThrow(() -> new OutboxConfigurationException(
-                        "'outbox.relay=external' works with PostgreSQL only, whose log tells"
-                                + " what its reader has confirmed. Use the outbox's own relay with this database."));
+                        "'outbox.relay=external' works with PostgreSQL only, because it tracks the reader's "
+                                + "replication slot. Use the outbox's own relay with this database."));
     }
 
     @Override
@@ -89,6 +89,6 @@ public final class ReadEvents implements ExternalReader {
 
     private static OutboxStoreException failed(SQLException e) {
         return new OutboxStoreException(
-                "The outbox could not look after the events of its external reader" + SqlErrors.describe(e), e);
+                "The outbox could not clean up the events of its external reader" + SqlErrors.describe(e), e);
     }
 }

@@ -82,7 +82,7 @@ public final class Retention implements Housekeeping {
         if (!failures.isEmpty()) {
             SQLException first = failures.get(0);
             throw new OutboxStoreException(
-                    "The outbox could not remove old rows" + SqlErrors.describe(first) + " It tries again in a minute.",
+                    "The outbox could not remove old rows" + SqlErrors.describe(first) + " Retrying in a minute.",
                     first);
         }
     }
@@ -188,8 +188,8 @@ public final class Retention implements Housekeeping {
                 archive.archive(List.copyOf(events));
             } catch (RuntimeException e) {
                 throw new OutboxStoreException(
-                        "The archive " + archive.getClass().getName() + " did not take " + events.size()
-                                + " published events; they stay in outbox_published and come again.",
+                        "The archive " + archive.getClass().getName() + " failed to store " + events.size()
+                                + " published events; they stay in outbox_published and will be retried.",
                         e);
             }
         }

@@ -44,8 +44,8 @@ final class EventRows {
         int found = index == null ? 0 : table.columns().get(index).type();
         if (found != type && found != other) {
             throw new LogTroubleException("Table " + table.schema() + "." + table.name() + " has no column '" + column
-                    + "' of the type that the outbox gave it" + (index == null ? "" : " (but of type " + found + ")")
-                    + ", or the publication leaves it out. Run the outbox's DDL, and publish all columns.");
+                    + "' of the expected type" + (index == null ? "" : " (found type " + found + ")")
+                    + ", or the publication excludes it. Run the outbox's DDL, and publish all columns.");
         }
     }
 

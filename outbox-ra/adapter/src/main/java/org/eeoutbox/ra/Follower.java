@@ -121,14 +121,13 @@ final class Follower {
             if (LogSource.isInUse(e)) {
                 standBy();
             } else {
-                broken("The database does not answer, or refuses: " + e.getMessage() + " (SQLState " + e.getSQLState()
-                        + "), with " + settings);
+                broken("Database error: " + e.getMessage() + " (SQLState " + e.getSQLState() + "), with " + settings);
             }
         } catch (ResourceException e) {
             trouble("The message-driven bean cannot be reached: " + e);
         } catch (RuntimeException | Error e) {
             // Also when the memory did not suffice for a row: nobody else would tell that the log is not followed.
-            broken("An unexpected fault: " + e);
+            broken("Unexpected error: " + e);
         } finally {
             source.close();
         }
@@ -192,7 +191,7 @@ final class Follower {
                 pauseMillis = FIRST_PAUSE_MILLIS;
                 return;
             } catch (Exception e) {
-                trouble("The message-driven bean did not take a batch and gets it again: " + e);
+                trouble("The message-driven bean failed; the batch will be redelivered: " + e);
             } finally {
                 // The next call is not to find what this one has left.
                 Thread.interrupted();
@@ -200,11 +199,11 @@ final class Follower {
             pause(wait);
             wait = Math.min(2 * wait, LONGEST_PAUSE_MILLIS);
         }
-        throw new CancellationException("The adapter stops.");
+        throw new CancellationException("The adapter is stopping.");
     }
 
     private void standBy() {
-        String message = "Another session follows slot '" + settings.slot() + "', and this one waits for its turn.";
+        String message = "Another session is using slot '" + settings.slot() + "'; this node is on standby.";
         once(
                 Level.INFO,
                 "OUTBOX-402 " + message
@@ -214,7 +213,7 @@ final class Follower {
 
     private void broken(String message) {
         if (!isStopped()) {
-            trouble("The log cannot be followed; events wait for the relay's own look at the table. " + message);
+            trouble("Logical replication is unavailable; falling back to polling. " + message);
             // The numbers may be long in coming.
             tell(batches, LogState.of(LogState.Phase.BROKEN, message));
             tell(batches, source.standing(LogState.Phase.BROKEN, message));
@@ -268,7 +267,7 @@ final class Follower {
                     }
                 } catch (SQLException | RuntimeException | Error e) {
                     // The reader of the stream will meet it too, or stands before a dead connection without an error.
-                    LOGGER.log(Level.DEBUG, "The log could not be checked.", e);
+                    LOGGER.log(Level.DEBUG, "The replication slot could not be checked.", e);
                     if (++failed == MOST_FAILED_LOOKS) {
                         failed = 0;
                         current.log().abort();

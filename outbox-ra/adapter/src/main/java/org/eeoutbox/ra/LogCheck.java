@@ -27,9 +27,10 @@ final class LogCheck implements AutoCloseable {
     private static final long STANDSTILL_MILLIS = 15_000;
 
     private static final String STANDSTILL =
-            "Something in the log has not been taken for more than 15 seconds: PostgreSQL"
-                    + " works through what others have written, the message-driven bean is slow, or a standby is away that"
-                    + " 'synchronized_standby_slots' names. If one has gone for good, take it out of that setting.";
+            "Logical replication has stalled for more than 15 seconds: PostgreSQL is decoding "
+                    + "unrelated writes, the message-driven bean is slow, or a standby in "
+                    + "'synchronized_standby_slots' is unavailable. Remove decommissioned standbys from that "
+                    + "setting.";
 
     private final LogSource source;
     private final LogSettings settings;

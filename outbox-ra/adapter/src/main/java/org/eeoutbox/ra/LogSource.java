@@ -149,15 +149,15 @@ final class LogSource implements AutoCloseable {
             row.next();
             if (!row.getString(1).equals("UTF8")) {
                 throw new LogTroubleException("The database's encoding is " + row.getString(1)
-                        + "; its log can only be followed if that is UTF8. Use polling, or another database.");
+                        + "; CDC requires UTF8. Use polling, or another database.");
             }
             if (!row.getString(2).equals("logical")) {
                 throw new LogTroubleException("The server's wal_level is '" + row.getString(2)
                         + "'. Run: ALTER SYSTEM SET wal_level = 'logical'; and restart the server.");
             }
             if (row.getBoolean(3)) {
-                throw new LogTroubleException("'" + LogSettings.URL_KEY + "' leads to a standby server, which keeps no"
-                        + " slot of its own. Name the primary.");
+                throw new LogTroubleException(
+                        "'" + LogSettings.URL_KEY + "' points to a standby server. Use the primary's URL.");
             }
         }
     }
@@ -167,8 +167,8 @@ final class LogSource implements AutoCloseable {
             row.next();
             if (takesAnybodyForAStandby(row.getString(1))) {
                 throw new LogTroubleException("The server's synchronous_standby_names is '" + row.getString(1)
-                        + "': it would take the adapter for a standby, and commits would wait for it. Name the standbys"
-                        + " there.");
+                        + "': it would treat the adapter as a standby, and commits would wait for it. Name the "
+                        + "standbys there.");
             }
         }
     }
@@ -218,18 +218,20 @@ final class LogSource implements AutoCloseable {
                         "There is no publication '" + settings.publication() + "'");
             }
             if (!row.getBoolean(1)) {
-                throw new LogTroubleException("Publication '" + settings.publication() + "' leaves inserts out. Run:"
-                        + " ALTER PUBLICATION " + settings.publication() + " SET (publish = 'insert');");
+                throw new LogTroubleException(
+                        "Publication '" + settings.publication() + "' excludes inserts. Run: ALTER PUBLICATION "
+                                + settings.publication() + " SET (publish = 'insert');");
             }
             if (row.getBoolean(3)) {
-                throw new LogTroubleException("Publication '" + settings.publication() + "' leaves rows or columns of "
-                        + table + " out. Run: ALTER PUBLICATION " + settings.publication() + " SET TABLE " + table
-                        + ";");
+                throw new LogTroubleException(
+                        "Publication '" + settings.publication() + "' excludes rows or columns of "
+                                + table + ". Run: ALTER PUBLICATION " + settings.publication() + " SET TABLE " + table
+                                + ";");
             }
             if (!row.getBoolean(2)) {
                 return change(
                         "ALTER PUBLICATION " + settings.publication() + " ADD TABLE " + table,
-                        "Publication '" + settings.publication() + "' does not have " + table);
+                        "Publication '" + settings.publication() + "' does not include " + table);
             }
             return false;
         }
@@ -276,8 +278,8 @@ final class LogSource implements AutoCloseable {
                 return create();
             }
             if (!"pgoutput".equals(row.getString(1)) || !row.getBoolean(2)) {
-                throw new LogTroubleException("Slot '" + settings.slot() + "' belongs to another plugin or database."
-                        + " Name another one in 'outbox.cdc.slot'.");
+                throw new LogTroubleException("Slot '" + settings.slot()
+                        + "' belongs to another plugin or database. Set 'outbox.cdc.slot' to another name.");
             }
             // A slot cannot follow a publication that is younger: PostgreSQL looks it up as of the slot's position.
             if (row.getBoolean(4)) {
@@ -302,12 +304,11 @@ final class LogSource implements AutoCloseable {
         } catch (SQLException e) {
             if (!NOT_FREE.equals(e.getSQLState())) {
                 // The server may go on to make it, also when nobody waits for that any more.
-                throw new LogTroubleException("Slot '" + settings.slot() + "' could not be made: " + e.getMessage());
+                throw new LogTroubleException("Slot '" + settings.slot() + "' could not be created: " + e.getMessage());
             }
-            throw new LogTroubleException(
-                    "Slot '" + settings.slot() + "' cannot be made while a transaction is open that"
-                            + " has written something, in any database of the server. pg_stat_activity and pg_prepared_xacts show"
-                            + " it.");
+            throw new LogTroubleException("Slot '" + settings.slot()
+                    + "' cannot be created while a writing transaction is open in any database of the server. "
+                    + "Find it in pg_stat_activity or pg_prepared_xacts.");
         }
     }
 
@@ -324,7 +325,7 @@ final class LogSource implements AutoCloseable {
                     "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '"
                             + settings.slot() + "' AND plugin = 'pgoutput' AND database = current_database()"
                             + " AND NOT active",
-                    why + " Slot '" + settings.slot() + "' is of no use until then");
+                    why + " Slot '" + settings.slot() + "' is unusable until then");
         }
     }
 
@@ -340,7 +341,7 @@ final class LogSource implements AutoCloseable {
             if (NOT_ALLOWED.equals(e.getSQLState())) {
                 throw new LogTroubleException(
                         why + ", and role '" + connection.getMetaData().getUserName()
-                                + "' may not change that. As a role that may, run: " + sql + ";");
+                                + "' lacks the privilege to fix that. As a privileged role, run: " + sql + ";");
             }
             if (!OVERTAKEN.contains(e.getSQLState())) {
                 throw e;

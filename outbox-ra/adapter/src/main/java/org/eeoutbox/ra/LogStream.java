@@ -110,7 +110,7 @@ final class LogStream implements AutoCloseable {
     static Connection connect(LogSettings settings, Properties properties) throws SQLException {
         Connection connection = new Driver().connect(settings.url(), properties);
         if (connection == null) {
-            throw new SQLException("'" + LogSettings.URL_KEY + "' is no URL of PostgreSQL's driver.");
+            throw new SQLException("'" + LogSettings.URL_KEY + "' is not a PostgreSQL JDBC URL.");
         }
         return connection;
     }
@@ -165,7 +165,7 @@ final class LogStream implements AutoCloseable {
             return;
         }
         if (rows == null) {
-            throw new MalformedMessageException("A row belongs to a table that the log has not described.");
+            throw new MalformedMessageException("Received a row before the Relation message for its table.");
         }
         // One is kept back, so that the last batch of a transaction is never empty and can say that it is the last.
         if (events.size() >= BATCH_EVENTS || bytes >= BATCH_BYTES) {

@@ -228,7 +228,8 @@ class SlotIT extends FollowedServer {
         execute("CREATE PUBLICATION outbox FOR TABLE public.outbox_event WITH (publish = 'insert')");
         follow(beans, "outbox.cdc.user", "modest");
         await().atMost(PATIENCE)
-                .until(() -> beans.state() != null && beans.state().message().contains("role 'modest' may not"));
+                .until(() ->
+                        beans.state() != null && beans.state().message().contains("role 'modest' lacks the privilege"));
         assertThat(beans.state().message()).contains("pg_create_logical_replication_slot('outbox', 'pgoutput'");
         execute("ALTER ROLE modest REPLICATION");
         await().atMost(PATIENCE).until(beans::isLive);
@@ -255,10 +256,10 @@ class SlotIT extends FollowedServer {
         execute("CREATE PUBLICATION outbox FOR TABLE outbox_event WITH (publish = 'update')");
         follow(beans);
         awaitPhase(beans, LogState.Phase.BROKEN);
-        assertThat(beans.state().message()).contains("leaves inserts out", "SET (publish = 'insert')");
+        assertThat(beans.state().message()).contains("excludes inserts", "SET (publish = 'insert')");
         execute("ALTER PUBLICATION outbox SET (publish = 'insert')");
         execute("ALTER PUBLICATION outbox SET TABLE outbox_event WHERE (shard = 1)");
-        await().atMost(PATIENCE).until(() -> beans.state().message().contains("leaves rows or columns of"));
+        await().atMost(PATIENCE).until(() -> beans.state().message().contains("excludes rows or columns of"));
         execute("ALTER PUBLICATION outbox SET TABLE outbox_event");
         await().atMost(PATIENCE).until(beans::isLive);
         write(1);
@@ -376,7 +377,7 @@ class SlotIT extends FollowedServer {
         Beans others = new Beans();
         follow(others, "outbox.cdc.url", "jdbc:postgresql://127.0.0.1:1/postgres");
         awaitPhase(others, LogState.Phase.BROKEN);
-        assertThat(others.state().message()).contains("does not answer", "127.0.0.1:1");
+        assertThat(others.state().message()).contains("Database error", "127.0.0.1:1");
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class PgOutput {
     private PgOutput(ByteBuffer buffer) throws MalformedMessageException {
         this.buffer = buffer;
         if (!buffer.hasRemaining()) {
-            throw new MalformedMessageException("A message of the log is empty.");
+            throw new MalformedMessageException("A pgoutput message is empty.");
         }
         this.kind = (char) (buffer.get() & 0xff);
     }
@@ -44,7 +44,7 @@ public final class PgOutput {
                     default -> other();
                 };
         if (buffer.hasRemaining()) {
-            throw malformed("goes on where it should end");
+            throw malformed("has trailing bytes");
         }
         return message;
     }
@@ -115,7 +115,7 @@ public final class PgOutput {
     private int count() throws MalformedMessageException {
         int count = buffer.getShort();
         if (count < 0) {
-            throw malformed("has fewer than no columns");
+            throw malformed("has a negative column count");
         }
         return count;
     }

@@ -53,7 +53,7 @@ class ReadinessIT {
         eventually().until(() -> call("GET", "/health/ready").statusCode() == 200);
         Lab.kafka().kill();
         try {
-            eventually().until(() -> call("GET", "/health/ready").body().contains("no broker that can be reached"));
+            eventually().until(() -> call("GET", "/health/ready").body().contains("broker unreachable"));
             assertThat(call("POST", "api/ready/t/commit/a").statusCode()).isEqualTo(200);
             awaitMetric("outbox_breaker_open");
             assertThat(call("GET", "/health/ready").statusCode()).isEqualTo(200);
