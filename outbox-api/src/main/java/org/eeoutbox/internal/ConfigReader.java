@@ -2,12 +2,16 @@ package org.eeoutbox.internal;
 
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.spi.KnownKeys;
 
 /**
  * Reads and validates configuration values. Surrounding blanks and the case of words are ignored, and a blank value
@@ -39,6 +43,31 @@ public final class ConfigReader {
      */
     public Optional<String> text(String key) {
         return config.getOptionalValue(key, String.class).map(String::strip).filter(text -> !text.isEmpty());
+    }
+
+    /**
+     * Lists the keys. Payara lists those of the active profile only as they are written, with {@code %dev.} in front.
+     *
+     * @return keys and environment variables, without the active profile's prefix
+     */
+    public Set<String> keys() {
+        List<String> prefixes = profiles(text(Config.PROFILE).orElse(""))
+                .map(profile -> "%" + profile + ".")
+                .flatMap(prefix -> Stream.of(prefix, KnownKeys.variable(prefix)))
+                .toList();
+        Set<String> keys = new TreeSet<>();
+        for (String key : config.getPropertyNames()) {
+            keys.add(key.substring(prefixes.stream()
+                    .filter(key::startsWith)
+                    .findFirst()
+                    .orElse("")
+                    .length()));
+        }
+        return keys;
+    }
+
+    static Stream<String> profiles(String list) {
+        return Stream.of(list.split(",")).map(String::strip).filter(profile -> !profile.isEmpty());
     }
 
     /**

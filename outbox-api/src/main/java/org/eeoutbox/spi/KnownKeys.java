@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.ConfigReader;
 
 /** The configuration keys of all modules of the outbox, so that a misspelt one can be told from a right one. */
 public final class KnownKeys {
@@ -90,7 +91,7 @@ public final class KnownKeys {
      */
     public static List<String> strangers(Config config) {
         List<String> strangers = new ArrayList<>(MappedEvent.strangers(config));
-        for (String key : config.getPropertyNames()) {
+        for (String key : new ConfigReader(config).keys()) {
             if (key.startsWith(PREFIX)
                     && !isKnown(key)
                     && !(isGuessed(config, key) && isKnownVariable(variable(key)))) {
@@ -121,13 +122,7 @@ public final class KnownKeys {
      * @return whether there is a variable that may have been meant for it
      */
     public static boolean isGuessed(Config config, String key) {
-        String variable = variable(key);
-        for (String name : config.getPropertyNames()) {
-            if (name.equals(variable)) {
-                return true;
-            }
-        }
-        return false;
+        return new ConfigReader(config).keys().contains(variable(key));
     }
 
     /**

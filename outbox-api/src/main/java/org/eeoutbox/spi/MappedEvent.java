@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConfigReader;
 
 /**
  * An event class that the application does not own, described by configuration in place of {@link Outboxed}:
@@ -91,7 +92,7 @@ public final class MappedEvent {
 
     private static List<String> names(Config config) {
         List<String> names = new ArrayList<>();
-        for (String name : config.getPropertyNames()) {
+        for (String name : new ConfigReader(config).keys()) {
             if (name.startsWith(PREFIX)) {
                 names.add(name);
             }
@@ -125,6 +126,6 @@ public final class MappedEvent {
      * @return the value as it stands in the configuration; empty if it is not set
      */
     public Optional<String> value(String attribute) {
-        return config.getOptionalValue(key(attribute), String.class).map(String::strip);
+        return new ConfigReader(config).text(key(attribute));
     }
 }

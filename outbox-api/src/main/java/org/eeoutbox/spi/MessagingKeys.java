@@ -13,7 +13,21 @@ public final class MessagingKeys {
      * @return the beginning of a key, with its last dot
      */
     public static String channel(String name) {
-        return "mp.messaging.outgoing." + (name.contains(".") ? '"' + name + '"' : name) + ".";
+        return "mp.messaging.outgoing." + quoted(name) + ".";
+    }
+
+    /**
+     * The attributes of an incoming channel.
+     *
+     * @param name the channel's name
+     * @return the beginning of a key, with its last dot
+     */
+    public static String incoming(String name) {
+        return "mp.messaging.incoming." + quoted(name) + ".";
+    }
+
+    private static String quoted(String name) {
+        return name.contains(".") ? '"' + name + '"' : name;
     }
 
     /**

@@ -37,12 +37,24 @@ public interface BrokerBinding {
     }
 
     /**
-     * Supplies configuration that the application's own overrides. Called while MicroProfile Config starts, so it must
-     * not read configuration.
+     * Supplies application-wide configuration that the application's own overrides. Called while MicroProfile Config
+     * starts, so it must not read configuration. Prefer {@link #channelDefaults}, which leaves other channels alone.
      *
      * @return values by full key, usually {@code mp.messaging.connector.<connector>.<attribute>}
      */
     default Map<String, String> defaults() {
+        return Map.of();
+    }
+
+    /**
+     * Supplies attributes for one channel of the outbox. {@link #bind} and the connector see each of them unless a key of
+     * the channel or of its connector sets it. Connectors prefer them to {@linkplain ChannelAttributes#withMap
+     * configuration maps}, so return the map's value where there is one. Called before each {@link #bind}.
+     *
+     * @param attributes what the application has configured
+     * @return values by bare attribute name, such as {@code acks}
+     */
+    default Map<String, String> channelDefaults(ChannelAttributes attributes) {
         return Map.of();
     }
 

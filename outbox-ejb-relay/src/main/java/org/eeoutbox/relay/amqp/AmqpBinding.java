@@ -2,6 +2,7 @@ package org.eeoutbox.relay.amqp;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
@@ -25,6 +26,12 @@ public final class AmqpBinding implements BrokerBinding {
     @Override
     public int priority() {
         return -2;
+    }
+
+    /** The relay traces sends itself, and the connector's tracing fails where OpenTelemetry is missing. */
+    @Override
+    public Map<String, String> channelDefaults(ChannelAttributes channel) {
+        return Map.of("tracing-enabled", "false");
     }
 
     @Override

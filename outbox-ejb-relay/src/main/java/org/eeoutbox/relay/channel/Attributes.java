@@ -11,9 +11,10 @@ import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.jspecify.annotations.NullMarked;
 
-/** Looks an attribute up at the channel, then at its connector, then in the configuration maps in their order. */
+/** Looks an attribute up at the channel, then at its connector, then in the configuration maps, then in the defaults. */
 @NullMarked
-record Attributes(Sources sources, String channel, String connector, List<NamedMap> maps) implements ChannelAttributes {
+record Attributes(Sources sources, String channel, String connector, List<NamedMap> maps, Map<String, String> defaults)
+        implements ChannelAttributes {
 
     /** What all channels share. An unknown identifier gives an empty map. */
     record Sources(ConfigReader config, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {}
@@ -24,7 +25,8 @@ record Attributes(Sources sources, String channel, String connector, List<NamedM
     public Optional<String> value(String attribute) {
         return global(key(attribute))
                 .or(() -> mapWith(attribute)
-                        .map(map -> String.valueOf(map.values().get(attribute)).strip()));
+                        .map(map -> String.valueOf(map.values().get(attribute)).strip()))
+                .or(() -> Optional.ofNullable(defaults.get(attribute)));
     }
 
     @Override
@@ -36,7 +38,7 @@ record Attributes(Sources sources, String channel, String connector, List<NamedM
     public ChannelAttributes withMap(String identifier) {
         List<NamedMap> more = new ArrayList<>(maps);
         more.add(new NamedMap(identifier, sources.maps().apply(identifier)));
-        return new Attributes(sources, channel, connector, more);
+        return new Attributes(sources, channel, connector, more, defaults);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.Converter;
+import org.eeoutbox.internal.MessagingConfig;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MessagingKeys;
@@ -30,8 +31,9 @@ record ChannelConfig(Config config, Map<String, String> given, List<String> pref
     static Config of(ChannelSettings channel, Map<String, String> overrides) {
         Map<String, String> given = new HashMap<>(overrides);
         given.put("channel-name", channel.name());
+        Config config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelConfig.class));
         return new ChannelConfig(
-                ConfigProvider.getConfig(ApplicationLoader.of(ChannelConfig.class)),
+                new MessagingConfig(config, List.of(channel.properties(config))),
                 given,
                 List.of(MessagingKeys.channel(channel.name()), MessagingKeys.connector(channel.connector())));
     }

@@ -13,6 +13,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import jakarta.enterprise.util.AnnotationLiteral;
@@ -36,6 +37,7 @@ import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.MessagingDefaults;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -58,6 +60,7 @@ public class ChannelExtension implements Extension {
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final ChannelUsers users = new ChannelUsers();
     private final ConfigurationMaps maps = new ConfigurationMaps();
+    private final MessagingDefaults defaults = new MessagingDefaults();
     private final TreeMap<String, ChannelSettings> channels = new TreeMap<>();
     private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
     private RelayMode mode = RelayMode.POLLING;
@@ -174,12 +177,17 @@ public class ChannelExtension implements Extension {
                         .add(new UnboundedLiteral()));
     }
 
+    void messagingConfig(@Observes ProcessInjectionPoint<?, Instance<Config>> point) {
+        defaults.redirect(point);
+    }
+
     void bean(@Observes ProcessBean<?> event) {
         maps.add(event.getBean());
     }
 
     /** Not later: Reactive Messaging starts the channels after the validation, and what it throws would hide ours. */
     void report(@Observes AfterBeanDiscovery discovery) {
+        defaults.addBeans(discovery);
         problems.forEach(discovery::addDefinitionError);
     }
 
@@ -187,9 +195,10 @@ public class ChannelExtension implements Extension {
     void validate(
             @Observes @Priority(Interceptor.Priority.APPLICATION) AfterDeploymentValidation event, BeanManager beans) {
         if (settings != null) {
-            ChannelReader reader =
-                    new ChannelReader(config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log);
+            ChannelReader reader = new ChannelReader(
+                    config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log, defaults.isActive());
             channels.replaceAll((name, early) -> reader.read(name));
+            channels.values().forEach(channel -> defaults.put(channel.properties(config)));
             readSettings();
         }
     }

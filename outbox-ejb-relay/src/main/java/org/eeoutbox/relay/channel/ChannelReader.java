@@ -20,8 +20,19 @@ final class ChannelReader {
     private final Config config;
     private final Attributes.Sources sources;
     private final List<BrokerBinding> bindings = bindings();
+    private final boolean withDefaults;
 
     ChannelReader(Config config, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {
+        this(config, maps, warnings, true);
+    }
+
+    /** Where defaults cannot reach the connector, the application has to set everything that is required. */
+    ChannelReader(
+            Config config,
+            Function<String, Map<String, Object>> maps,
+            Consumer<String> warnings,
+            boolean withDefaults) {
+        this.withDefaults = withDefaults;
         this.config = config;
         this.sources = new Attributes.Sources(new ConfigReader(config), maps, warnings);
     }
@@ -44,14 +55,19 @@ final class ChannelReader {
         String connector = sources.config()
                 .text(key)
                 .orElseThrow(() -> new OutboxConfigurationException(
-                        "Events leave through the channel '" + channel + "', which has no connector: set '" + key
-                                + "', such as smallrye-kafka (on Open Liberty: liberty-kafka), or give the events another"
+                        "Events are published on the channel '" + channel + "', which has no connector: set '" + key
+                                + "', such as smallrye-kafka (on Open Liberty: liberty-kafka), add an @Incoming"
+                                + " consumer for local delivery, or give the events another"
                                 + " channel: in @Outboxed, in 'outbox.event...', or with 'outbox.default-channel'."));
-        requireListed(MessagingKeys.channel(channel), key);
-        Attributes attributes = new Attributes(sources, channel, connector, List.of());
+        if (!withDefaults) {
+            requireListed(MessagingKeys.channel(channel), key);
+        }
         try {
-            return new ChannelSettings(
-                    channel, connector, binding(key, connector).bind(attributes));
+            BrokerBinding binding = binding(key, connector);
+            Attributes configured = new Attributes(sources, channel, connector, List.of(), Map.of());
+            Map<String, String> defaults = withDefaults ? Map.copyOf(binding.channelDefaults(configured)) : Map.of();
+            Attributes completed = new Attributes(sources, channel, connector, List.of(), defaults);
+            return new ChannelSettings(channel, connector, binding.bind(completed), defaults);
         } catch (NoClassDefFoundError e) {
             throw new OutboxConfigurationException("'" + key + "' is '" + connector
                     + "', whose client library is missing (" + e.getMessage() + "); add it to the application.");

@@ -94,7 +94,7 @@ public record RelaySettings(
         return settings.isOff(key) ? Duration.ZERO : settings.duration(key, fallback, Duration.ZERO, max);
     }
 
-    private static RelayConfig.Retry retry(ConfigReader settings) {
+    static RelayConfig.Retry retry(ConfigReader settings) {
         Duration longest = Duration.ofDays(1);
         Duration minDelay = settings.duration("outbox.attempts.min-delay", Duration.ofSeconds(1), MILLI, longest);
         Duration preset = minDelay.compareTo(Duration.ofMinutes(5)) > 0 ? minDelay : Duration.ofMinutes(5);

@@ -1,6 +1,8 @@
 package org.eeoutbox.relay.kafka;
 
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
@@ -14,6 +16,7 @@ public final class KafkaBinding implements BrokerBinding {
     private static final String ONE_PARTITION = "an aggregate's events need one partition";
     private static final String REQUESTS = "max.in.flight.requests.per.connection";
     private static final long LONGEST_BLOCK_MS = 5_000;
+    private static final int MIN_WINDOW = 10_000;
 
     /** For the service loader. */
     public KafkaBinding() {}
@@ -34,10 +37,39 @@ public final class KafkaBinding implements BrokerBinding {
     }
 
     @Override
+    public Map<String, String> channelDefaults(ChannelAttributes configured) {
+        ChannelAttributes channel = withMaps(configured);
+        Map<String, String> defaults =
+                new HashMap<>(Map.of("value.serializer", BYTES, "acks", "all", "linger.ms", "0"));
+        if (isSmallRye(channel)) {
+            defaults.put("tracing-enabled", "false");
+            defaults.put("max-inflight-messages", Integer.toString(Math.max(MIN_WINDOW, channel.maxInFlight())));
+            // Only with SmallRye can the relay shrink batches that are too large for the topic.
+            if (channel.value("buffer.memory").isEmpty()
+                    && channel.value("max.request.size").isEmpty()) {
+                defaults.put("batch.size", "131072");
+            }
+        } else {
+            defaults.put("max.block.ms", Long.toString(LONGEST_BLOCK_MS));
+            channel.global("kafka.bootstrap.servers").ifPresent(servers -> defaults.put("bootstrap.servers", servers));
+        }
+        defaults.replaceAll((attribute, value) -> channel.value(attribute).orElse(value));
+        return defaults;
+    }
+
+    private static boolean isSmallRye(ChannelAttributes channel) {
+        return !channel.connector().contains("liberty");
+    }
+
+    private static ChannelAttributes withMaps(ChannelAttributes channel) {
+        String map = channel.value("kafka-configuration").orElse(channel.channel());
+        return isSmallRye(channel) ? channel.withMap(map).withMap("default-kafka-broker") : channel;
+    }
+
+    @Override
     public BoundChannel bind(ChannelAttributes configured) {
-        boolean smallRye = !configured.connector().contains("liberty");
-        String map = configured.value("kafka-configuration").orElse(configured.channel());
-        ChannelAttributes channel = smallRye ? configured.withMap(map).withMap("default-kafka-broker") : configured;
+        boolean smallRye = isSmallRye(configured);
+        ChannelAttributes channel = withMaps(configured);
         channel.require("value.serializer", "", "payloads are bytes", BYTES);
         channel.require("key.serializer", STRINGS, "keys are aggregate ids", STRINGS);
         // SmallRye overrides the client's default with 1, which silently switches idempotence off too.

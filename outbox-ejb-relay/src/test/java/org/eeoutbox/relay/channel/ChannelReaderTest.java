@@ -20,6 +20,7 @@ import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChannelReaderTest {
 
@@ -44,6 +45,53 @@ class ChannelReaderTest {
 
     private ChannelSettings read(Config config) {
         return new ChannelReader(config, this::map, warnings::add).read("orders");
+    }
+
+    private void readWithoutDefaults(Config config) {
+        new ChannelReader(config, this::map, warnings::add, false).read("orders");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"smallrye-kafka", "liberty-kafka"})
+    void needsOnlyTheConnectorAndTheBroker(String connector) {
+        Config config = Configured.with(
+                OWN + "connector", connector, OWN + "bootstrap.servers", "kafka:9092", "outbox.relay.workers", "16");
+
+        assertThat(read(config).properties(config).value("acks")).hasValue("all");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "default-kafka-broker"})
+    void aMapOverridesADefault(String identifier) {
+        Config config = Configured.with(OWN + "connector", "smallrye-kafka");
+        maps.put(identifier, Map.of("batch.size", 4096));
+        assertThat(read(config).properties(config).value("batch.size")).hasValue("4096");
+
+        maps.put(identifier, Map.of("acks", 1));
+        assertThatThrownBy(() -> read(config)).hasMessageStartingWith("'acks' in the map");
+    }
+
+    @Test
+    void suppliesNoBatchSizeThatMayExceedTheClientsMemory() {
+        assertThat(read(Configured.channel()).defaults()).containsEntry("batch.size", "131072");
+        assertThat(read(Configured.channel(SHARED + "buffer.memory", "65536")).defaults())
+                .doesNotContainKey("batch.size");
+    }
+
+    @Test
+    void switchesTheAmqpConnectorsTracingOff() {
+        assertThat(read(Configured.with(OWN + "connector", "smallrye-amqp")).defaults())
+                .containsEntry("tracing-enabled", "false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"value.serializer, org.apache.kafka.common.serialization.ByteArraySerializer", "acks, all"})
+    void demandsWhatCannotBeSupplied(String attribute, String required) {
+        assertThatThrownBy(() -> readWithoutDefaults(Configured.channel(OWN + attribute, "")))
+                .isInstanceOf(OutboxConfigurationException.class)
+                .hasMessageStartingWith("'" + OWN + attribute + "' is ")
+                .hasMessageContaining("must be " + required);
     }
 
     @Test
@@ -105,10 +153,8 @@ class ChannelReaderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "value.serializer, '', must be org.apache.kafka.common.serialization.ByteArraySerializer",
         "value.serializer, org.apache.kafka.common.serialization.StringSerializer, must be",
         "key.serializer, org.apache.kafka.common.serialization.LongSerializer, StringSerializer",
-        "acks, '', must be all",
         "acks, 1, must be all",
         "acks, 0, must be all",
         "enable.idempotence, false, must be true",
@@ -164,7 +210,7 @@ class ChannelReaderTest {
     void warnsOfAClientThatStopsTheRelayForLong() {
         read(Configured.channel(OWN + "connector", "liberty-kafka", OWN + "max.block.ms", "5000"));
         assertThat(warnings).isEmpty();
-        read(Configured.channel(OWN + "connector", "liberty-kafka"));
+        readWithoutDefaults(Configured.channel(OWN + "connector", "liberty-kafka"));
         assertThat(warnings).singleElement().asString().startsWith("'" + OWN + "max.block.ms' is 60000");
     }
 
@@ -173,7 +219,8 @@ class ChannelReaderTest {
     void refusesAChannelThatReactiveMessagingDoesNotFind() {
         Config config = Configured.with(
                 List.of(new Configured.Variable("MP_MESSAGING_OUTGOING_ORDERS_CONNECTOR", "smallrye-kafka")));
-        assertThatThrownBy(() -> read(config))
+        assertThat(read(config).connector()).isEqualTo("smallrye-kafka");
+        assertThatThrownBy(() -> readWithoutDefaults(config))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContaining(
                         "'mp.messaging.outgoing.orders.connector' is set by an environment variable only");
@@ -230,17 +277,17 @@ class ChannelReaderTest {
 
     @Test
     void warnsOfTheConnectorsOwnWindow() {
-        read(Configured.channel(OWN + "max-inflight-messages", ""));
+        readWithoutDefaults(Configured.channel(OWN + "max-inflight-messages", ""));
         assertThat(warnings).singleElement().asString().contains("is 1024");
         warnings.clear();
-        read(Configured.channel(OWN + "max-inflight-messages", "", "outbox.relay.workers", "1"));
+        readWithoutDefaults(Configured.channel(OWN + "max-inflight-messages", "", "outbox.relay.workers", "1"));
         assertThat(warnings).isEmpty();
     }
 
     @Test
     void warnsOfAClientThatWaitsForMore() {
         read(Configured.channel(OWN + "linger.ms", "20"));
-        read(Configured.channel(OWN + "linger.ms", ""));
+        readWithoutDefaults(Configured.channel(OWN + "linger.ms", ""));
         assertThat(warnings)
                 .satisfiesExactly(
                         set -> assertThat(set).startsWith("'" + OWN + "linger.ms' is 20: "),

@@ -14,9 +14,14 @@ import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Utf8;
 
 /** JSON by JSON-B, in UTF-8: what JSON-B shows of a class by default, and the components of a record. */
-final class JsonbPayloadSerializer implements PayloadSerializer {
+public final class JsonbPayloadSerializer implements PayloadSerializer {
 
-    private final Jsonb jsonb = JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(new Visibility()));
+    private final Jsonb jsonb = jsonb();
+
+    /** A new instance with the outbox's mapping rules, which consumers read by too. */
+    public static Jsonb jsonb() {
+        return JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(new Visibility()));
+    }
 
     @Override
     public String contentType() {
