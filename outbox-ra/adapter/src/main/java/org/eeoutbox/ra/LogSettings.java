@@ -1,8 +1,10 @@
 package org.eeoutbox.ra;
 
 import jakarta.resource.spi.InvalidPropertyException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
@@ -41,6 +43,13 @@ record LogSettings(
 
     static final String URL_KEY = "outbox.cdc.url";
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
+    private static final Pattern AMOUNT = Pattern.compile("(?![1-9]\\d{0,2}\\.\\d{3}(?!\\d))(\\d+(?:\\.\\d+)?)\\s*"
+            + "(m|(?i:ms|millis|s|h|d|w|(?:millisecond|sec|second|min|minute|hr|hour|day|week)s?))(?![A-Za-z])\\s*");
+
+    /** Only what the driver can parse, since it logs other URLs with their passwords. */
+    private static final Pattern LIBPQ_URL = Pattern.compile("(?!.*%(?!\\p{XDigit}{2}))postgres(?:ql)?://"
+            + "(?:(?<user>[^:/]+)(?::(?<password>[^/]*))?@)?(?<rest>[^@/?]+/[^@/?]*(?:\\?.*)?)");
+
     private static final int LONGEST_NAME = 63;
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
@@ -65,7 +74,7 @@ record LogSettings(
     }
 
     static LogSettings read(Function<String, Optional<String>> source) throws InvalidPropertyException {
-        String url = source.apply(URL_KEY).orElse("").strip();
+        String url = jdbcUrl(source.apply(URL_KEY).orElse("").strip());
         if (!url.startsWith("jdbc:postgresql:")) {
             throw wrong(
                     URL_KEY,
@@ -75,7 +84,7 @@ record LogSettings(
         String ownSlot = "outbox_" + database(url);
         return new LogSettings(
                 url,
-                source.apply("outbox.cdc.user").orElse(""),
+                source.apply("outbox.cdc.user").orElse("").strip(),
                 source.apply("outbox.cdc.password").orElse(""),
                 slot(source, ownSlot.substring(0, Math.min(ownSlot.length(), LONGEST_NAME))),
                 name(source, "outbox.cdc.publication", "outbox"),
@@ -133,21 +142,51 @@ record LogSettings(
             if (interval.compareTo(Duration.ofSeconds(1)) >= 0 && interval.compareTo(LONGEST) <= 0) {
                 return interval;
             }
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException | ArithmeticException e) {
             // The same answer as for a duration out of range.
         }
         throw wrong(key, value, "a duration from PT1S to PT1M, such as 10s");
     }
 
-    /** ISO 8601, or one of the units that make sense for at most a minute. */
+    /** ISO 8601, or amounts with units. A test compares this with outbox-api's reader. */
     private static Duration duration(String text) {
-        Matcher millis =
-                Pattern.compile("(?i)([0-9]{1,9}) *(ms|millis|milliseconds?)").matcher(text);
-        if (millis.matches()) {
-            return Duration.ofMillis(Long.parseLong(millis.group(1)));
+        Matcher part = AMOUNT.matcher(text);
+        Duration sum = Duration.ZERO;
+        while (part.lookingAt()) {
+            String unit = part.group(2).toLowerCase(Locale.ROOT);
+            long millis =
+                    switch (unit.charAt(0)) {
+                        case 's' -> 1_000;
+                        case 'h' -> 3_600_000;
+                        case 'd' -> 86_400_000;
+                        case 'w' -> 604_800_000;
+                        default -> unit.matches("m|min.*") ? 60_000 : 1;
+                    };
+            sum = sum.plusMillis(new BigDecimal(part.group(1))
+                    .multiply(BigDecimal.valueOf(millis))
+                    .longValueExact());
+            if (part.end() == text.length()) {
+                return sum;
+            }
+            part.region(part.end(), text.length());
         }
-        return Duration.parse(text.replaceFirst("(?i)^([0-9.]+) *(s|secs?|seconds?)$", "PT$1S")
-                .replaceFirst("(?i)^([0-9]+) *(m|mins?|minutes?)$", "PT$1M"));
+        return Duration.parse(text);
+    }
+
+    /** Makes a JDBC URL of {@code postgres://user:password@host/database}. The driver decodes the parameters. */
+    private static String jdbcUrl(String url) {
+        Matcher parts = LIBPQ_URL.matcher(url);
+        if (!parts.matches()) {
+            return url;
+        }
+        StringBuilder jdbc = new StringBuilder("jdbc:postgresql://").append(parts.group("rest"));
+        for (String name : List.of("user", "password")) {
+            if (parts.group(name) != null) {
+                jdbc.append(jdbc.indexOf("?") < 0 ? '?' : '&').append(name).append('=');
+                jdbc.append(parts.group(name).replace("+", "%2B").replace("&", "%26"));
+            }
+        }
+        return jdbc.toString();
     }
 
     private static InvalidPropertyException wrong(String key, String value, String rule) {
