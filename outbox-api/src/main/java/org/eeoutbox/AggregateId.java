@@ -12,7 +12,10 @@ import java.lang.annotation.Target;
  *
  * <p>Its type must be {@link java.lang.CharSequence}, {@link java.util.UUID}, an integer type ({@code int},
  * {@code long}, {@code short}, their wrappers, {@link java.math.BigInteger}) or an enum; its text form is stored, and
- * must have 1 to {@value OutboxMessage#MAX_AGGREGATE_ID} characters. Anything else fails the deployment.
+ * must have 1 to {@value OutboxMessage#MAX_AGGREGATE_ID} characters.
+ *
+ * <p>A value object, such as {@code record OrderId(UUID value)}, stands for its only field, or for the member of its own that
+ * has this annotation, up to five levels deep. Its {@code toString()} is not used. Anything else fails the deployment.
  */
 @Documented
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.RECORD_COMPONENT})

@@ -188,6 +188,31 @@ public final class OutboxMessage {
     }
 
     /**
+     * The headers that are published as CloudEvents extension attributes too.
+     *
+     * @return values by name; unmodifiable
+     */
+    public Map<String, String> extensions() {
+        return Extensions.of(headers);
+    }
+
+    /**
+     * Begins a changed copy.
+     *
+     * @return a builder with everything that this message has
+     */
+    public Builder toBuilder() {
+        Builder copy =
+                about(aggregateType, aggregateId).type(type).version(version).contentType(contentType);
+        copy.ordered = ordered;
+        copy.channel = channel;
+        copy.payload = payload;
+        copy.availableAt = availableAt;
+        copy.headers.putAll(headers);
+        return copy;
+    }
+
+    /**
      * When the event may leave.
      *
      * @return empty for at once
@@ -384,6 +409,22 @@ public final class OutboxMessage {
                         + (value == null ? "no value." : "a value with half of a surrogate pair."));
             }
             headers.put(name, value);
+            return this;
+        }
+
+        /**
+         * Adds a header that is also published as a CloudEvents extension attribute: on Kafka, {@code tenant} and
+         * {@code ce_tenant}. The header {@code outbox_extensions} lists such names.
+         *
+         * @param name 1 to 20 lower-case letters and digits; not a built-in attribute such as {@code id}
+         * @param value text without control characters
+         * @return this builder
+         * @throws OutboxMessageException if the name or the value is invalid
+         */
+        public Builder extension(String name, String value) {
+            Extensions.check(requireNonNull(name, "name"), value);
+            header(name, value);
+            Extensions.list(name, headers);
             return this;
         }
 

@@ -9,7 +9,8 @@ import org.eeoutbox.OutboxMessage;
  *
  * <p>{@code partitionkey} is a documented extension. {@code sequence} is a decimal number per aggregate and channel,
  * unlike the extension of that name, which is ordered as text per source. {@code previoussequence}, {@code channel},
- * {@code aggregatetype} and {@code schemaversion} are the outbox's own.
+ * {@code aggregatetype} and {@code schemaversion} are the outbox's own. The application's
+ * {@linkplain OutboxMessage#extensions extensions} are included.
  */
 public final class CloudEventAttributes {
 
@@ -41,6 +42,7 @@ public final class CloudEventAttributes {
         to.accept("aggregatetype", message.aggregateType());
         to.accept("schemaversion", Integer.toString(message.version()));
         to.accept("partitionkey", message.aggregateId());
+        message.extensions().forEach(to);
         event.sequence().ifPresent(sequence -> {
             to.accept("channel", event.channel());
             to.accept("sequence", Long.toString(sequence));

@@ -24,6 +24,7 @@ import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.CapturedEvents;
+import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.MessagingKeys;
 
 /**
@@ -64,6 +65,7 @@ public class Capture implements Outbox {
     private Instance<Object> beans;
 
     private TraceContext trace;
+    private HeaderProviders headerProviders;
 
     /** For CDI. */
     protected Capture() {}
@@ -71,6 +73,8 @@ public class Capture implements Outbox {
     @PostConstruct
     void choose() {
         trace = TraceContext.find(beans);
+        headerProviders =
+                new HeaderProviders(beans.select(HeaderProvider.class).stream().toList());
     }
 
     /**
@@ -146,7 +150,8 @@ public class Capture implements Outbox {
         }
     }
 
-    private UUID add(OutboxMessage message) {
+    private UUID add(OutboxMessage given) {
+        OutboxMessage message = headerProviders.addTo(given);
         SizeLimit.check(message, config.maxPayloadBytes());
         String channel = message.channel().orElse(config.defaultChannel());
         if (!config.channels().contains(channel)) {

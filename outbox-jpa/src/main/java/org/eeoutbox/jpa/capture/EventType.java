@@ -8,6 +8,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadSerializer;
@@ -20,7 +21,8 @@ record EventType(
         int version,
         boolean ordered,
         String channel,
-        AggregateIdAccessor idAccessor) {
+        AggregateIdAccessor idAccessor,
+        EventHeaders headers) {
 
     /** A class that is marked {@link Outboxed}. */
     static EventType of(Class<?> eventClass, Config config) {
@@ -34,7 +36,8 @@ record EventType(
                         outboxed.version(),
                         outboxed.ordered(),
                         Channels.of(outboxed, config),
-                        AggregateIdAccessor.of(eventClass)));
+                        AggregateIdAccessor.of(eventClass),
+                        new EventHeaders(eventClass)));
     }
 
     /** A class that the configuration maps. */
@@ -47,10 +50,11 @@ record EventType(
                         required(mapped, "aggregate"),
                         required(mapped, "type"),
                         version(mapped),
-                        ordered(mapped),
+                        new ConfigReader(config).flag(mapped.key("ordered"), true),
                         Channels.of(mapped, config),
                         AggregateIdAccessor.of(
-                                eventClass, required(mapped, "aggregate-id"), mapped.key("aggregate-id"))));
+                                eventClass, required(mapped, "aggregate-id"), mapped.key("aggregate-id")),
+                        new EventHeaders(eventClass)));
     }
 
     private static Class<?> load(MappedEvent mapped, ClassLoader loader) {
@@ -96,15 +100,6 @@ record EventType(
                 "'" + mapped.key("version") + "' is '" + text + "'; it must be a whole number from 1.");
     }
 
-    private static boolean ordered(MappedEvent mapped) {
-        String text = mapped.value("ordered").orElse("true");
-        if (!text.equals("true") && !text.equals("false")) {
-            throw new OutboxConfigurationException(
-                    "'" + mapped.key("ordered") + "' is '" + text + "'; it must be 'true' or 'false'.");
-        }
-        return text.equals("true");
-    }
-
     private static EventType checked(String origin, EventType type) {
         if (isEntity(type.eventClass())) {
             throw new OutboxConfigurationException(
@@ -128,9 +123,11 @@ record EventType(
         String id = idAccessor.idOf(event);
         if (id == null) {
             throw new OutboxMessageException(
-                    "The aggregate id of an event of type " + type + " is null. Set it before firing the event.");
+                    "The aggregate id of an event of type " + type + " is null. Set it before firing the event;"
+                            + " if the database generates it, call em.flush() after em.persist().");
         }
         OutboxMessage.Builder message = about(id).contentType(serializer.contentType());
+        headers.addTo(message, event);
         byte[] payload = serialize(event, serializer);
         if (payload != null) {
             message.payload(payload);

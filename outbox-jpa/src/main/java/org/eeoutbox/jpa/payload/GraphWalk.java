@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,9 @@ final class GraphWalk {
         Shape shape = enter(step.value(), step.depth());
         elements(step.value()).forEach(element -> enqueue(element, null, step));
         enqueueKeys(step.value(), step);
+        if (step.value() instanceof AtomicReference<?> reference) {
+            enqueue(reference.get(), null, step);
+        }
         for (AccessibleObject member : shape.reachable) {
             // A getter such as getNegated() creates objects without end.
             if (!(member instanceof Method getter)

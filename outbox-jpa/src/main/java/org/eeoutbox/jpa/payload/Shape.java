@@ -8,6 +8,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,10 @@ final class Shape {
         if (!Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)) {
             properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
         }
+        EventClasses.hierarchy(type).stream()
+                .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
+                .filter(method -> isJacksonGetter(method) && !reachable.contains(method))
+                .forEach(method -> add(reachable, method));
         problems.addAll(MappingProblems.of(type, properties, customised));
     }
 
@@ -121,6 +127,19 @@ final class Shape {
                 adapters.add(adapter.value());
             }
         }
+    }
+
+    /** With one of these annotations, Jackson calls a method of any name and visibility. */
+    private static boolean isJacksonGetter(Method method) {
+        return method.getParameterCount() == 0
+                && !Modifier.isStatic(method.getModifiers())
+                && Stream.of(method.getAnnotations())
+                        .map(annotation -> annotation.annotationType().getSimpleName())
+                        .anyMatch(name -> name.matches(
+                                "Json(Property|(Any)?Getter|(Raw)?Value|Serialize|Unwrapped|View|Format|TypeInfo)"))
+                && Stream.of(method.getAnnotations())
+                        .noneMatch(annotation ->
+                                annotation.annotationType().getSimpleName().equals("JsonIgnore"));
     }
 
     private static boolean isCustomised(Class<?> type) {

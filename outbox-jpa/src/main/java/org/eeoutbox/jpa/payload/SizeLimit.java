@@ -19,14 +19,20 @@ public final class SizeLimit {
 
     private SizeLimit() {}
 
-    /** Throws {@link OutboxPayloadException} if the message is too large. */
-    public static void check(OutboxMessage message, int maxBytes) {
-        long headers = 0;
-        for (Map.Entry<String, String> header : message.headers().entrySet()) {
-            headers += HEADER_FRAMING
+    private static long size(Map<String, String> headers, String prefix) {
+        long size = 0;
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            size += HEADER_FRAMING
+                    + prefix.length()
                     + header.getKey().length()
                     + header.getValue().getBytes(StandardCharsets.UTF_8).length;
         }
+        return size;
+    }
+
+    /** Throws {@link OutboxPayloadException} if the message is too large. */
+    public static void check(OutboxMessage message, int maxBytes) {
+        long headers = size(message.headers(), "") + size(message.extensions(), "ce_");
         long excess = Math.max(0, headers - HEADER_ALLOWANCE);
         if (message.payloadSize() + excess > maxBytes) {
             throw new OutboxPayloadException("The payload of an event of type " + message.type() + " has "

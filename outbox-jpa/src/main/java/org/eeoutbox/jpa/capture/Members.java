@@ -1,0 +1,83 @@
+package org.eeoutbox.jpa.capture;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.eeoutbox.Sensitive;
+import org.eeoutbox.spi.EventClasses;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the annotated fields and methods of event classes and value objects. */
+@NullMarked
+final class Members {
+
+    private Members() {}
+
+    /** A record's component, its field and its accessor count as one; so do a method and what it overrides. */
+    static List<Member> marked(Class<?> owner, Class<? extends Annotation> mark) {
+        Map<String, Member> marked = new LinkedHashMap<>();
+        if (owner.isRecord()) {
+            for (RecordComponent component : owner.getRecordComponents()) {
+                if (component.isAnnotationPresent(mark)
+                        || component.getAccessor().isAnnotationPresent(mark)) {
+                    marked.put(component.getName() + "()", component.getAccessor());
+                }
+            }
+        }
+        for (Class<?> type : EventClasses.hierarchy(owner)) {
+            for (Method method : type.getDeclaredMethods()) {
+                if (method.isAnnotationPresent(mark) && !method.isBridge()) {
+                    marked.putIfAbsent(method.getName() + "()", method);
+                }
+            }
+            if (!type.isRecord()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (field.isAnnotationPresent(mark)) {
+                        marked.put(type.getName() + "." + field.getName(), field);
+                    }
+                }
+            }
+        }
+        return new ArrayList<>(marked.values());
+    }
+
+    /** The annotation of one of the {@link #marked} members. An explicit accessor does not inherit its component's. */
+    static <A extends Annotation> A annotation(Member member, Class<A> mark) {
+        Stream<RecordComponent> component = Stream.ofNullable(
+                        member.getDeclaringClass().getRecordComponents())
+                .flatMap(Stream::of)
+                .filter(each -> each.getName().equals(member.getName()));
+        return Stream.concat(Stream.of((AnnotatedElement) member), component)
+                .flatMap(element -> Stream.ofNullable(element.getAnnotation(mark)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static String propertyName(Member member) {
+        String name = member.getName();
+        String bare = name.replaceFirst("^(get|is)(?=\\p{Lu})", "");
+        return member instanceof Field || bare.equals(name)
+                ? name
+                : Character.toLowerCase(bare.charAt(0)) + bare.substring(1);
+    }
+
+    /** Whether the whole owner is sensitive, or the member's property by its field or by any of its accessors. */
+    static boolean isSensitive(Class<?> owner, Member member) {
+        return EventClasses.hierarchy(owner).stream().anyMatch(type -> type.isAnnotationPresent(Sensitive.class))
+                || marked(owner, Sensitive.class).stream()
+                        .anyMatch(each -> each.getName().equals(member.getName())
+                                || propertyName(each).equalsIgnoreCase(propertyName(member)));
+    }
+
+    static Class<?> type(Member member) {
+        return member instanceof Field field ? field.getType() : ((Method) member).getReturnType();
+    }
+}

@@ -1,0 +1,113 @@
+package org.eeoutbox.jpa.capture;
+
+import jakarta.persistence.Entity;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.Sensitive;
+import org.eeoutbox.spi.EventClasses;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a member of an event as text, through the value objects that wrap it. Immutable. */
+@NullMarked
+final class TextMember {
+
+    private static final int MAX_WRAPPERS = 5;
+
+    private final List<Member> path;
+
+    private TextMember(List<Member> path) {
+        this.path = path;
+    }
+
+    /**
+     * Checks that a member leads to a type that has a stable text form.
+     *
+     * @param subject begins an error message
+     * @param isText selects those types
+     * @param advice names them in an error message
+     */
+    static TextMember of(Member member, String subject, Predicate<Class<?>> isText, String advice) {
+        List<Member> path = new ArrayList<>(List.of(member));
+        for (Class<?> type = Members.type(member); !isText.test(type); type = Members.type(path.get(path.size() - 1))) {
+            List<Member> content = content(type);
+            if (content.size() != 1 || path.size() > MAX_WRAPPERS) {
+                throw new OutboxConfigurationException(
+                        subject + " is a " + Members.type(member).getName() + ". " + advice
+                                + " A value object needs one field of such a type, or one @AggregateId member, at most "
+                                + MAX_WRAPPERS + " levels deep.");
+            }
+            if (Members.isSensitive(type, content.get(0))
+                    || Members.type(content.get(0)).isAnnotationPresent(Sensitive.class)) {
+                throw sensitive(subject);
+            }
+            path.add(content.get(0));
+        }
+        for (Member each : path) {
+            if (each instanceof Method method && method.getParameterCount() > 0) {
+                throw new OutboxConfigurationException(subject + " takes parameters. " + advice);
+            }
+            if (!((AccessibleObject) each).trySetAccessible()) {
+                throw new OutboxConfigurationException(
+                        subject + " cannot be read. Open its package to org.eeoutbox.jpa, or make it public.");
+            }
+        }
+        return new TextMember(path);
+    }
+
+    static OutboxConfigurationException sensitive(String subject) {
+        return new OutboxConfigurationException(subject + " is @Sensitive or part of a @Sensitive class, but would be"
+                + " published in clear text. Use another value, or mark only the members that are secret.");
+    }
+
+    /** The JDK's fields are not ours to read, and those of an entity's proxy are empty. */
+    private static List<Member> content(Class<?> type) {
+        List<Member> marked = Members.marked(type, AggregateId.class);
+        if (!marked.isEmpty() || type.getName().startsWith("java.") || type.isAnnotationPresent(Entity.class)) {
+            return marked;
+        }
+        return EventClasses.hierarchy(type).stream()
+                .<Member>flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                // JPA providers weave fields into embeddables.
+                .filter(field -> !field.isSynthetic() && !field.getName().matches("(_persistence_|\\$\\$_).*"))
+                .toList();
+    }
+
+    /** Null if the member or the content of a value object is null. */
+    @Nullable
+    String read(Object event, String purpose) {
+        Object value = event;
+        for (Member member : path) {
+            try {
+                value = member instanceof Field field ? field.get(value) : ((Method) member).invoke(value);
+            } catch (InvocationTargetException e) {
+                throw new OutboxMessageException(
+                        "The method '" + member.getName() + "', which gives " + purpose + " of "
+                                + event.getClass().getName() + ", failed: see the cause.",
+                        e.getTargetException());
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("It was made accessible.", e);
+            }
+            if (value == null) {
+                return null;
+            }
+        }
+        if (value instanceof Locale locale) {
+            return locale.toLanguageTag();
+        }
+        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+}
