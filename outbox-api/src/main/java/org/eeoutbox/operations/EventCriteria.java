@@ -146,7 +146,7 @@ public final class EventCriteria {
     public EventCriteria between(Instant from, Instant until) {
         if (!from.isBefore(until)) {
             throw new OutboxOperationException(
-                    "The time from " + from + " until " + until + " is empty; the first must be before the second.");
+                    "The time range from " + from + " until " + until + " is empty; its start must be before its end.");
         }
         Parts parts = parts();
         parts.from = storable(from);

@@ -25,8 +25,8 @@ final class AggregateActions {
             return notDone(
                     aggregate,
                     id,
-                    "The aggregate " + aggregate + " stands at event " + id
-                            + ", which is neither waiting nor in quarantine. Skip it to let the aggregate go on.");
+                    "The aggregate " + aggregate + " is blocked by event " + id
+                            + ", which is neither waiting nor quarantined. Skip it to unblock the aggregate.");
         }
         if (row.get().info().state() == EventState.QUARANTINED) {
             return EventActions.republish(session, row.get());
@@ -34,8 +34,8 @@ final class AggregateActions {
         boolean moved = session.transitions(row.get().shardId()).makeDue(id);
         String soon = session.soon(aggregate.channel());
         return !moved
-                ? notDone(aggregate, id, "Event " + id + " is due already; it is sent " + soon + ".")
-                : done(aggregate, id, "Event " + id + " is sent again " + soon + ", and the events behind it follow.");
+                ? notDone(aggregate, id, "Event " + id + " is already due and will be published " + soon + ".")
+                : done(aggregate, id, "Event " + id + " will be retried " + soon + ", followed by its successors.");
     }
 
     static Decision skip(Session session, AggregateKey aggregate, UUID event) throws SQLException {
@@ -48,20 +48,19 @@ final class AggregateActions {
             return notDone(
                     aggregate,
                     event,
-                    "The aggregate " + aggregate + " stands at event " + id + ", not at " + event + ".");
+                    "The aggregate " + aggregate + " is blocked by event " + id + ", not by " + event + ".");
         }
         ShardId shard = Blocks.shard(session.sql(), aggregate).orElseThrow();
         int freed = session.transitions(shard).skip(aggregate, id);
-        return done(
-                aggregate, id, "Event " + id + " is left out and in quarantine; " + freed + " events behind it leave.");
+        return done(aggregate, id, "Event " + id + " was skipped and is quarantined; events unblocked: " + freed + ".");
     }
 
     private static Decision standsAtNothing(AggregateKey aggregate) {
         return notDone(
                 aggregate,
                 null,
-                "The aggregate " + aggregate + " stands at no event. If its first pending one never leaves, repair or"
-                        + " discard that one.");
+                "The aggregate " + aggregate + " is not blocked. If its first pending event is stuck, repair or"
+                        + " discard that event.");
     }
 
     private static Decision done(AggregateKey aggregate, UUID id, String explanation) {

@@ -38,12 +38,11 @@ final class Bulk {
     BulkOutcome run(String name, Action action, EventCriteria criteria, Consumer<BulkOutcome> progress) {
         if (criteria.state() != EventState.QUARANTINED) {
             throw new OutboxOperationException(
-                    "Only quarantined events can be operated on by criteria; the criteria name " + criteria.state()
-                            + " ones.");
+                    "Bulk operations need quarantined events, but the criteria select " + criteria.state() + " ones.");
         }
         // Not what is given up while this runs: nobody has looked at it.
-        Instant start =
-                transactions.run("tell the time", session -> session.sql().now());
+        Instant start = transactions.run(
+                "read the current time", session -> session.sql().now());
         String position = null;
         while (true) {
             List<Row> page = page(criteria, start, position);

@@ -38,10 +38,11 @@ final class EventActions {
         session.transitions(row.shardId()).requeue(id, reason);
         return done(
                 row,
-                "Event " + id + " is sent again " + session.soon(row.aggregate().channel())
+                "Event " + id + " will be retried "
+                        + session.soon(row.aggregate().channel())
                         + (heldAt
-                                ? ", and the events behind it follow."
-                                : ordered ? ", late: its aggregate has gone on without it." : "."));
+                                ? ", followed by its successors."
+                                : ordered ? ", out of order: its aggregate has skipped it." : "."));
     }
 
     /** Also what the relay may try for ever. An event that its aggregate stands at is to be skipped first. */
@@ -82,7 +83,7 @@ final class EventActions {
                                 ? " with sequence " + event.sequence().getAsLong()
                                 : "")
                         + " is deleted and will not be sent"
-                        + (freed > 0 ? "; " + freed + " events behind it leave." : "."));
+                        + (freed > 0 ? "; events unblocked: " + freed + "." : "."));
     }
 
     static Decision repair(Session session, UUID id, Repair repair) throws SQLException {
@@ -127,7 +128,7 @@ final class EventActions {
                 .update(
                         "UPDATE " + table + " SET " + String.join(", ", assignments) + " WHERE id = ?",
                         values.toArray());
-        return done(row.get(), "Event " + id + " has another " + String.join(", ", changes) + ".");
+        return done(row.get(), "Event " + id + " was repaired: " + String.join(", ", changes) + ".");
     }
 
     private static boolean labelsClearTextAsEncrypted(Repair repair, EventContent stored) {
@@ -186,11 +187,12 @@ final class EventActions {
         EventInfo event = row.get().info();
         return switch (event.state()) {
             case PENDING ->
-                "is pending: it is sent " + session.soon(event.aggregate().channel())
-                        + ", after those of its aggregate that come before it. If the first of them never leaves, repair or"
-                        + " discard that one";
-            case WAITING -> "is not in quarantine, it waits to be sent (" + waiting(event) + ")";
-            case QUARANTINED -> "is in quarantine";
+                "is pending and will be published "
+                        + session.soon(event.aggregate().channel())
+                        + ", after its aggregate's earlier events. If the first of them is stuck, repair or"
+                        + " discard it";
+            case WAITING -> "is not quarantined but waiting (" + waiting(event) + ")";
+            case QUARANTINED -> "is quarantined";
             case PUBLISHED -> "was published at " + event.since();
         };
     }

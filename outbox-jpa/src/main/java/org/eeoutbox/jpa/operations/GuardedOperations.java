@@ -41,8 +41,8 @@ public class GuardedOperations implements OutboxOperations {
 
     private OutboxOperations asCaller() {
         return database.as(operator()
-                .orElseThrow(() -> new OutboxRoleRequiredException("Operations on the outbox need the role '" + ROLE
-                        + "', which the caller does not have. Give it to the caller.")));
+                .orElseThrow(() -> new OutboxRoleRequiredException(
+                        "Operations on the outbox need the role '" + ROLE + "'. Grant it to the caller.")));
     }
 
     private Optional<String> operator() {
@@ -50,8 +50,8 @@ public class GuardedOperations implements OutboxOperations {
             return ContainerCaller.operator(beans);
         } catch (LinkageError | UnsatisfiedResolutionException e) {
             throw new OutboxRoleRequiredException(
-                    "Operations on the outbox need the role '" + ROLE + "', and this server has no Jakarta Security to"
-                            + " ask for it. Switch it on; on Open Liberty by the feature appSecurity-5.0.",
+                    "Operations on the outbox need the role '" + ROLE + "', but Jakarta Security is unavailable."
+                            + " Enable it; on Open Liberty, add the feature appSecurity-5.0.",
                     e);
         }
     }

@@ -34,7 +34,7 @@ final class JdbcOperations implements OutboxOperations {
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
         if (limit < 1 || limit > MAX_PAGE) {
             throw new OutboxOperationException(
-                    "A page of " + limit + " events is not possible; ask for 1 to " + MAX_PAGE + ".");
+                    "The page size is " + limit + "; it must be from 1 to " + MAX_PAGE + ".");
         }
         Conditions conditions = Conditions.of(criteria);
         from.ifPresent(position -> Position.apply(conditions, Place.of(criteria.state()), position));
@@ -157,9 +157,9 @@ final class JdbcOperations implements OutboxOperations {
     }
 
     private static String whyNot(Session session, String channel, String state) throws SQLException {
-        List<String> channels = session.sql().strings("SELECT channel FROM outbox_channel ORDER BY channel");
+        List<String> channels = session.channels();
         return channels.contains(channel)
-                ? "The channel '" + channel + "' is " + state + ", as it was before."
-                : "There is no channel '" + channel + "'; known are " + channels + ".";
+                ? "The channel '" + channel + "' is " + state + "; nothing changed."
+                : "Unknown channel '" + channel + "'. Known channels: " + channels + ".";
     }
 }

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.operations;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.List;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxOperations;
@@ -36,5 +37,14 @@ public final class OperationsDatabase {
     public OutboxOperations as(String actor) {
         schema.dialect();
         return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")));
+    }
+
+    /**
+     * The channels that a relay has registered.
+     *
+     * @return their names, sorted
+     */
+    public List<String> channels() {
+        return transactions.run("list the channels", Session::channels);
     }
 }

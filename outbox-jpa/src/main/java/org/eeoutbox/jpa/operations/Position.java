@@ -38,7 +38,7 @@ final class Position {
             }
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new OutboxOperationException(
-                    "'" + position + "' is no place in this list. Use what the page before gave as its next.", e);
+                    "'" + position + "' is not a cursor of this list. Use the previous page's 'next' value.", e);
         }
     }
 }

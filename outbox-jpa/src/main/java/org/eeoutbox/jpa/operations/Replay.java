@@ -39,14 +39,14 @@ final class Replay {
     BulkOutcome run(EventCriteria criteria, Consumer<BulkOutcome> progress) {
         if (criteria.state() != EventState.PUBLISHED) {
             throw new OutboxOperationException(
-                    "Only published events can be replayed; the criteria name " + criteria.state() + " ones.");
+                    "Only published events can be replayed, but the criteria select " + criteria.state() + " ones.");
         }
         if (criteria.from().isEmpty()) {
-            throw new OutboxOperationException("A replay needs the time in which its events were published.");
+            throw new OutboxOperationException("A replay needs the time range; set it with EventCriteria.between.");
         }
         // What is replayed is published again: without an end this would never come to one.
-        Instant start =
-                transactions.run("tell the time", session -> session.sql().now());
+        Instant start = transactions.run(
+                "read the current time", session -> session.sql().now());
         Tally tally = new Tally();
         String position = null;
         List<Row> page;

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
+import java.util.List;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -39,5 +40,9 @@ record Session(Sql sql, Dialect dialect) {
         return sql.exists("SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel)
                 ? "once the channel '" + channel + "' is resumed"
                 : "now";
+    }
+
+    List<String> channels() throws SQLException {
+        return sql.strings("SELECT channel FROM outbox_channel ORDER BY channel");
     }
 }

@@ -38,11 +38,7 @@ final class Transactions {
                 return once(dryRun, work, committing);
             } catch (SQLException e) {
                 if (committing.get() && !(e instanceof SQLTransactionRollbackException)) {
-                    throw failed(
-                            what,
-                            e,
-                            "This was during its commit, so whether anything was changed is not known:"
-                                    + " look with 'show' before you do it again.");
+                    throw failed(what, e, "The commit's outcome is unknown: check with 'show' before you retry.");
                 }
                 if (!(e instanceof SQLTransientException) || attempt == ATTEMPTS) {
                     throw failed(what, e, "Nothing was changed by this transaction.");

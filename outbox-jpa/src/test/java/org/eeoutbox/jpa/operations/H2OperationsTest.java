@@ -52,7 +52,7 @@ class H2OperationsTest extends BulkContract {
                 new OperationsDatabase(losing, new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT)).as("alice");
         assertThatThrownBy(() -> unlucky.republish(event.id(), WHY))
                 .isInstanceOf(OutboxStoreException.class)
-                .hasMessageContaining("is not known: look with 'show'");
+                .hasMessageContaining("outcome is unknown: check with 'show'");
         assertThat(waiting()).containsExactly(event.id() + " retry 0");
         assertThat(tables.rows("SELECT id FROM outbox_audit")).hasSize(1);
     }

@@ -153,7 +153,7 @@ abstract class OperationsContract {
                 .contains("[trace]");
         assertThat(operations.repair(retried.id(), Repair.tombstone(), WHY).done())
                 .isTrue();
-        assertThat(operations.repair(behind.id(), repair, WHY).explanation()).contains("waits to be sent (blocked)");
+        assertThat(operations.repair(behind.id(), repair, WHY).explanation()).contains("but waiting (blocked)");
         assertThat(operations.repair(UUID.randomUUID(), repair, WHY).explanation())
                 .contains("is not in the outbox");
 
@@ -216,7 +216,7 @@ abstract class OperationsContract {
         assertThat(outcome.done()).isTrue();
         assertThat(outcome.explanation())
                 .isEqualTo("Event " + event.id() + " of type order.placed with sequence 3 is deleted and will not be"
-                        + " sent; 1 events behind it leave.");
+                        + " sent; events unblocked: 1.");
         assertThat(tables.rows("SELECT id, position FROM outbox_event")).containsExactly(next.id() + " 2");
         assertThat(tables.rows("SELECT id FROM outbox_waiting"))
                 .containsExactly(other.id().toString());
@@ -238,7 +238,7 @@ abstract class OperationsContract {
                     .matches("Event " + event.id() + " is not in the outbox: alice discarded it at \\S+ \\("
                             + WHY.reason() + "\\)\\.");
         }
-        assertThat(operations.discard(retried.id(), WHY).explanation()).contains("it waits to be sent (retry, due at");
+        assertThat(operations.discard(retried.id(), WHY).explanation()).contains("but waiting (retry, due at");
     }
 
     @Test
@@ -264,7 +264,7 @@ abstract class OperationsContract {
         assertThat(due()).containsExactly(event.id().toString());
         assertThat(waiting()).containsExactly(event.id() + " retry 4");
         assertThat(operator("bob").release(aggregate("a"), WHY))
-                .isEqualTo(new Outcome(false, "Event " + event.id() + " is due already; it is sent now."));
+                .isEqualTo(new Outcome(false, "Event " + event.id() + " is already due and will be published now."));
         assertThat(tables.rows("SELECT actor, action FROM outbox_audit ORDER BY actor"))
                 .containsExactly("alice release", "bob release");
     }
@@ -284,7 +284,7 @@ abstract class OperationsContract {
         for (String id : List.of("a", "unknown")) {
             assertThat(operations.release(aggregate(id), WHY).done()).isFalse();
             assertThat(operations.skip(aggregate(id), leftOut.id(), WHY).explanation())
-                    .contains("stands at no event");
+                    .contains("is not blocked");
         }
         assertThat(waiting()).isEmpty();
         assertThat(audit()).hasSize(4);
@@ -296,7 +296,7 @@ abstract class OperationsContract {
         tables.block(event, 0, true);
         Event next = tables.blocked(Event.of("a", 3));
         assertThat(operations.skip(aggregate("a"), event.id(), WHY).explanation())
-                .contains("1 events behind it leave");
+                .contains("events unblocked: 1");
         assertThat(tables.rows("SELECT id, attempts, error_kind, error FROM outbox_quarantine"))
                 .containsExactly(event.id() + " 4 RecordTooLarge too large");
         assertThat(tables.rows("SELECT id FROM outbox_event"))
@@ -313,8 +313,8 @@ abstract class OperationsContract {
         assertThat(operations.skip(aggregate("a"), skipped.id(), WHY))
                 .isEqualTo(new Outcome(
                         false,
-                        "The aggregate " + aggregate("a") + " stands at event " + next.id() + ", not at " + skipped.id()
-                                + "."));
+                        "The aggregate " + aggregate("a") + " is blocked by event " + next.id() + ", not by "
+                                + skipped.id() + "."));
         assertThat(waiting()).containsExactly(next.id() + " retry 1");
         assertThat(audit()).hasSize(1);
     }
@@ -348,7 +348,7 @@ abstract class OperationsContract {
         assertThat(outcomes)
                 .filteredOn(outcome -> !outcome.done())
                 .allSatisfy(outcome -> assertThat(outcome.explanation())
-                        .contains("Event " + event.id() + " is not in quarantine, it waits to be sent (retry"));
+                        .contains("Event " + event.id() + " is not quarantined but waiting (retry"));
         assertThat(waiting()).containsExactly(event.id() + " retry 0");
         assertThat(tables.rows("SELECT DISTINCT actor FROM outbox_audit")).hasSize(8);
         assertThat(tables.rows("SELECT id FROM outbox_audit WHERE detail LIKE 'Nothing was done.%'"))
@@ -364,7 +364,7 @@ abstract class OperationsContract {
             assertThat(outcomes).filteredOn(Outcome::done).hasSize(1);
             assertThat(outcomes)
                     .filteredOn(outcome -> !outcome.done())
-                    .allSatisfy(outcome -> assertThat(outcome.explanation()).contains("is due already"));
+                    .allSatisfy(outcome -> assertThat(outcome.explanation()).contains("is already due"));
             assertThat(tables.rows("SELECT actor FROM outbox_audit WHERE aggregateid = '" + id + "' ORDER BY actor"))
                     .containsExactly("operator 0", "operator 1");
         }
@@ -407,7 +407,7 @@ abstract class OperationsContract {
             statement.executeUpdate("DELETE FROM outbox_waiting");
             statement.executeUpdate("DELETE FROM outbox_blocked");
             relay.commit();
-            assertThat(released.get().explanation()).contains("stands at no event");
+            assertThat(released.get().explanation()).contains("is not blocked");
         } finally {
             thread.shutdownNow();
         }
@@ -425,7 +425,7 @@ abstract class OperationsContract {
         assertThat(operations.repair(event.id(), Repair.tombstone(), dry).done())
                 .isTrue();
         assertThat(operations.republish(event.id(), dry).done()).isTrue();
-        assertThat(operations.discard(event.id(), dry).explanation()).contains("1 events behind it leave");
+        assertThat(operations.discard(event.id(), dry).explanation()).contains("events unblocked: 1");
         assertThat(operations.release(aggregate("a"), dry).done()).isTrue();
         assertThat(operations.skip(aggregate("a"), event.id(), dry).done()).isTrue();
         assertThat(operations.pause("orders", dry).done()).isTrue();
@@ -439,25 +439,25 @@ abstract class OperationsContract {
         tables.block(event, 0, true);
         tables.block(tables.retry(Event.of("b", 1), LATER, 1), 0, true);
         operations.pause("orders", WHY);
-        String then = "sent again once the channel 'orders' is resumed, and the events behind it follow.";
+        String then = "will be retried once the channel 'orders' is resumed, followed by its successors.";
         assertThat(operations.republish(event.id(), WHY).explanation()).endsWith(then);
         assertThat(operations.release(aggregate("b"), WHY).explanation()).endsWith(then);
         assertThat(operations.release(aggregate("b"), WHY).explanation())
-                .endsWith("is due already; it is sent once the channel 'orders' is resumed.");
+                .endsWith("is already due and will be published once the channel 'orders' is resumed.");
     }
 
     @Test
     void aChannelIsPausedAndResumed() throws SQLException {
         assertThat(operations.pause("orders", WHY)).isEqualTo(new Outcome(true, "The channel 'orders' is paused now."));
         assertThat(operations.pause("orders", WHY))
-                .isEqualTo(new Outcome(false, "The channel 'orders' is paused, as it was before."));
+                .isEqualTo(new Outcome(false, "The channel 'orders' is paused; nothing changed."));
         assertThat(tables.rows("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
                 .containsExactly("orders");
         assertThat(operations.resume("orders", WHY).done()).isTrue();
         assertThat(operations.resume("orders", WHY).explanation())
-                .isEqualTo("The channel 'orders' is not paused, as it was before.");
+                .isEqualTo("The channel 'orders' is not paused; nothing changed.");
         assertThat(operations.pause("order", WHY).explanation())
-                .isEqualTo("There is no channel 'order'; known are [billing, orders].");
+                .isEqualTo("Unknown channel 'order'. Known channels: [billing, orders].");
         assertThat(tables.rows("SELECT channel, action FROM outbox_audit")).hasSize(5);
     }
 

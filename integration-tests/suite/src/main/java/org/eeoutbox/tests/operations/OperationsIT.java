@@ -50,8 +50,8 @@ class OperationsIT {
         for (String caller : new String[] {NOBODY, Users.OTHER}) {
             assertThat(ask(caller, "everything")).isEqualTo("13 of 13 refused by [OutboxRoleRequiredException]");
             assertThat(ask(caller, "pause"))
-                    .isEqualTo("OutboxRoleRequiredException: Operations on the outbox need the role 'outbox-operator',"
-                            + " which the caller does not have. Give it to the caller.");
+                    .isEqualTo("OutboxRoleRequiredException: Operations on the outbox need the role 'outbox-operator'."
+                            + " Grant it to the caller.");
         }
     }
 
