@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses durations and sizes. Text that could mean two things is rejected, never guessed at. */
-final class Quantities {
+public final class Quantities {
 
     /** Not "1.000", which is a thousand in much of the world. */
     private static final Pattern AMOUNT_AND_UNIT =
@@ -15,8 +15,13 @@ final class Quantities {
 
     private Quantities() {}
 
-    /** ISO 8601, or amounts with units such as {@code 1h 30m}. Only zero needs no unit. */
-    static Duration duration(String text) {
+    /**
+     * Parses a duration.
+     *
+     * @param text ISO 8601, or amounts with units such as {@code 1h 30m}; only zero needs no unit
+     * @return the duration
+     */
+    public static Duration duration(String text) {
         if (text.equals("0")) {
             return Duration.ZERO;
         }

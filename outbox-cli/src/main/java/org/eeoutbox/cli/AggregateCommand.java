@@ -10,13 +10,16 @@ import picocli.CommandLine.Parameters;
 /** A decision about an aggregate that stands at an event. */
 abstract class AggregateCommand extends ChangeCommand {
 
-    @Parameters(index = "0", paramLabel = "CHANNEL", description = "The channel.")
+    @Parameters(index = "0", paramLabel = "CHANNEL", description = "Channel name.")
     private String channel;
 
-    @Parameters(index = "1", paramLabel = "TYPE", description = "The kind of thing, such as order.")
+    @Parameters(index = "1", paramLabel = "TYPE", description = "Aggregate type, such as order.")
     private String type;
 
-    @Parameters(index = "2", paramLabel = "ID", description = "Which one of them.")
+    @Parameters(
+            index = "2",
+            paramLabel = "ID",
+            description = "Aggregate ID. If it starts with a hyphen, put -- before CHANNEL.")
     private String id;
 
     abstract Outcome decide(OutboxOperations operations, AggregateKey aggregate, Intent intent);

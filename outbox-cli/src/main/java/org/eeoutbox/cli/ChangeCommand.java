@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 /** A command that changes something. */
 abstract class ChangeCommand extends DatabaseCommand {
 
-    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why, for the audit.")
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Reason to record in the audit.")
     private String reason;
 
-    @Option(names = "--dry-run", description = "Tell what would happen, and change nothing.")
+    @Option(names = "--dry-run", description = "Run the command, report the result and roll back.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Do it, although it cannot be undone.")
+    @Option(names = "--yes", description = "Confirm a change that cannot be undone.")
     private boolean yes;
 
     /** Whether the command needs a confirmation as it was given. */

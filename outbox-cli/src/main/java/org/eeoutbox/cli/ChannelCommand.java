@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** A decision about a channel. */
 abstract class ChannelCommand extends ChangeCommand {
 
-    @Parameters(paramLabel = "CHANNEL", description = "The channel.")
+    @Parameters(paramLabel = "CHANNEL", description = "Channel name.")
     private String channel;
 
     abstract Outcome decide(OutboxOperations operations, String channel, Intent intent);

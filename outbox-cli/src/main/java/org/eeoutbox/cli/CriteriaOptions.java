@@ -1,14 +1,12 @@
 package org.eeoutbox.cli;
 
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** Which events; all that is given must hold. */
 final class CriteriaOptions {
@@ -16,10 +14,10 @@ final class CriteriaOptions {
     @Option(names = "--channel", paramLabel = "NAME", description = "Only events of this channel.")
     private String channel;
 
-    @Option(names = "--aggregate-type", paramLabel = "TYPE", description = "Only events about this kind of thing.")
+    @Option(names = "--aggregate-type", paramLabel = "TYPE", description = "Only events of this aggregate type.")
     private String aggregateType;
 
-    @Option(names = "--aggregate-id", paramLabel = "ID", description = "Only events about things with this id.")
+    @Option(names = "--aggregate-id", paramLabel = "ID", description = "Only events with this aggregate ID.")
     private String aggregateId;
 
     @Option(names = "--type", paramLabel = "TYPE", description = "Only events of this type.")
@@ -31,16 +29,16 @@ final class CriteriaOptions {
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            converter = Time.class,
-            description = "Only events given up (quarantined), published, or else occurred, at this time or later.")
-    private Instant from;
+            description = "Only events quarantined, published or (other states) created at or after this time:"
+                    + " 2026-01-31, '2026-01-31 10:00', '2h ago', now. UTC unless you add an offset or a zone"
+                    + " such as Europe/Berlin.")
+    private TimeArgument from;
 
     @Option(
             names = "--until",
             paramLabel = "TIME",
-            converter = Time.class,
-            description = "Only events before this time.")
-    private Instant until;
+            description = "Only events before this time. A date means the start of that day.")
+    private TimeArgument until;
 
     boolean isEmpty() {
         return Stream.of(channel, aggregateType, aggregateId, type, errorKind, from, until)
@@ -61,19 +59,22 @@ final class CriteriaOptions {
         if (from == null && until == null) {
             return criteria;
         }
-        return criteria.between(from == null ? Instant.MIN : from, until == null ? Instant.MAX : until);
+        return criteria.between(
+                from == null ? Instant.MIN : from.instant(), until == null ? Instant.MAX : until.instant());
     }
 
-    /** Times with their offset: the shell's zone is nobody's business. */
-    static final class Time implements ITypeConverter<Instant> {
-        @Override
-        public Instant convert(String value) {
-            try {
-                return OffsetDateTime.parse(value).toInstant();
-            } catch (DateTimeException e) {
-                throw new TypeConversionException(
-                        "'" + value + "' is no time with an offset; write it as 2026-12-01T10:00:00Z");
-            }
-        }
+    Optional<String> channel() {
+        return Optional.ofNullable(channel);
+    }
+
+    /** How times without a zone were read. */
+    List<String> timeNotes() {
+        return Stream.concat(note("--from", from), note("--until", until)).toList();
+    }
+
+    private static Stream<String> note(String option, TimeArgument time) {
+        return time == null || time.explicit()
+                ? Stream.empty()
+                : Stream.of(option + " is " + time.instant() + " (UTC)");
     }
 }

@@ -1,41 +1,21 @@
 package org.eeoutbox.cli;
 
-import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.List;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxOperations;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
-/** What all commands have in common. */
-abstract class DatabaseCommand implements Callable<Integer> {
-
-    enum Format {
-        TABLE,
-        JSON
-    }
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private Outboxctl parent;
+/** A command that works on the events of an outbox. */
+abstract class DatabaseCommand extends BaseCommand {
 
     @Mixin
     private DatabaseOptions database;
 
-    @Option(
-            names = "--output",
-            defaultValue = "table",
-            paramLabel = "FORMAT",
-            description = "table (the default) or json.")
-    private Format format;
-
-    @Option(names = "--help", usageHelp = true, description = "Show this.")
-    private boolean help;
+    @Option(names = "--as", paramLabel = "NAME", description = "Your name in the audit. Default: the OS user.")
+    private String actor;
 
     /** Refuses what can be refused without the database. */
     void check() {}
@@ -45,30 +25,41 @@ abstract class DatabaseCommand implements Callable<Integer> {
         return true;
     }
 
+    /** The command's filters; empty ones if it takes none. */
+    CriteriaOptions criteria() {
+        return new CriteriaOptions();
+    }
+
     abstract int run(OutboxOperations operations, Report report);
 
     @Override
     public final Integer call() {
         check();
+        criteria().timeNotes().forEach(note -> tell("outboxctl: " + note));
         if (!isConfirmed()) {
-            tell("outboxctl: nothing was done, since it cannot be undone. Look with --dry-run first, then add --yes.");
+            tell("outboxctl: nothing changed. This cannot be undone: preview it with --dry-run, then add --yes.");
             return Outboxctl.NOT_DONE;
         }
-        Report report = format == Format.JSON
-                ? new JsonReport(spec.commandLine().getOut())
-                : new TableReport(spec.commandLine().getOut());
-        return run(database.operations(parent.environment()), report);
+        DataSource source = database.dataSource(environment(), false);
+        OperationsDatabase outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
+        OutboxOperations operations = outbox.as(actor());
+        criteria().channel().ifPresent(channel -> warnIfUnknown(channel, outbox.channels()));
+        return run(operations, isJson() ? new JsonReport(out()) : new TableReport(out()));
     }
 
-    final Map<String, String> environment() {
-        return parent.environment();
+    /** Only a warning: a channel can have events before a relay registers it. */
+    private void warnIfUnknown(String channel, List<String> known) {
+        if (!known.contains(channel)) {
+            tell(Texts.lines("outboxctl: no relay has registered the channel '" + channel + "'. Known channels: "
+                    + (known.isEmpty() ? "none" : String.join(", ", known)) + "."));
+        }
     }
 
-    final ParameterException bad(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
-    final void tell(String line) {
-        spec.commandLine().getErr().println(line);
+    private String actor() {
+        String name = actor == null ? System.getProperty("user.name") : actor;
+        if (name == null || name.isBlank()) {
+            throw bad("the audit needs your name; set --as");
+        }
+        return name;
     }
 }

@@ -5,16 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
-import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.operations.OutboxOperations;
+import javax.sql.DataSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Where the outbox is, and who works on it. A password is no option: others could read it in the list of processes. */
+/** Where the outbox is. A password is no option: others could read it in the list of processes. */
 final class DatabaseOptions {
 
     @Spec(Spec.Target.MIXEE)
@@ -22,11 +19,11 @@ final class DatabaseOptions {
 
     @Option(
             names = "--url",
-            paramLabel = "JDBC-URL",
-            description = "The database, such as jdbc:postgresql://host/db (or OUTBOX_URL).")
+            paramLabel = "URL",
+            description = "JDBC URL, or postgres://, mysql:// or mariadb://USER@HOST/DB. Default: OUTBOX_URL.")
     private String url;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "The database's user (or OUTBOX_USER).")
+    @Option(names = "--user", paramLabel = "NAME", description = "Database user. Default: the URL's, or OUTBOX_USER.")
     private String user;
 
     @Option(
@@ -34,69 +31,51 @@ final class DatabaseOptions {
             interactive = true,
             arity = "0",
             prompt = "Password: ",
-            description = "Ask for the password (or OUTBOX_PASSWORD).")
+            description = "Prompt for the password. Default: the URL's, or OUTBOX_PASSWORD.")
     private char[] password;
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "A file whose first line is the password.")
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "Read the password from this file's first line.")
     private Path passwordFile;
 
     @Option(
-            names = "--schema",
-            paramLabel = "NAME",
-            description = "Where the tables are (default: the connection's schema).")
-    private String schema;
+            names = "--driver",
+            paramLabel = "JAR",
+            description = "JDBC driver; outboxctl.jar needs one for MySQL and MariaDB. Default: OUTBOX_DRIVER.")
+    private Path driver;
 
-    @Option(
-            names = "--prefix",
-            paramLabel = "PREFIX",
-            defaultValue = "outbox_",
-            description = "What the tables' names begin with (default: ${DEFAULT-VALUE}).")
-    private String prefix;
-
-    @Option(
-            names = "--as",
-            paramLabel = "NAME",
-            description = "Who works, for the audit (default: the user of the system).")
-    private String actor;
-
-    OutboxOperations operations(Map<String, String> environment) {
-        String address = url == null ? environment.get("OUTBOX_URL") : url;
-        if (address == null) {
-            throw bad("no database is named; give --url or OUTBOX_URL");
+    DataSource dataSource(Map<String, String> environment, boolean mayCreate) {
+        String text = url == null ? environment.get("OUTBOX_URL") : url;
+        if (text == null || text.isBlank()) {
+            throw bad("no database given; set --url or OUTBOX_URL");
         }
+        DatabaseUrl address = new DatabaseUrl(text);
         Properties login = new Properties();
-        put(login, "user", user == null ? environment.get("OUTBOX_USER") : user);
-        put(login, "password", password(environment));
-        if (address.startsWith("jdbc:h2:")) {
+        put(login, "user", environment.get("OUTBOX_USER"));
+        put(login, "password", environment.get("OUTBOX_PASSWORD"));
+        login.putAll(address.credentials());
+        put(login, "user", user);
+        put(login, "password", password());
+        if (address.database().equals("h2") && !mayCreate) {
             // Else H2 makes an empty database of a name that is misspelt.
             login.setProperty("IFEXISTS", "TRUE");
         }
-        DriverDataSource source = DriverDataSource.of(address, login);
-        if (source == null) {
-            throw bad("no driver understands the address of the database;"
-                    + " it must begin with jdbc:postgresql:, jdbc:mariadb:, jdbc:mysql: or jdbc:h2:");
-        }
-        return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, new TableNames(schema, prefix)))
-                .as(actor());
+        String variable = environment.getOrDefault("OUTBOX_DRIVER", "").strip();
+        Path jar = driver == null && !variable.isEmpty() ? Path.of(variable) : driver;
+        return DriverDataSource.of(Drivers.find(address, jar), address.jdbc(), login);
     }
 
-    private String actor() {
-        String name = actor == null ? System.getProperty("user.name") : actor;
-        if (name == null || name.isBlank()) {
-            throw bad("nobody is named for the audit; give --as");
-        }
-        return name;
-    }
-
-    private String password(Map<String, String> environment) {
+    private String password() {
         if (password != null) {
             return new String(password);
         }
         if (passwordFile == null) {
-            return environment.get("OUTBOX_PASSWORD");
+            return null;
         }
         if (!Files.isReadable(passwordFile)) {
-            throw bad("there is no file " + passwordFile + " that can be read");
+            throw bad("--password-file " + passwordFile + " is missing or unreadable");
         }
         try {
             return TextFile.decode(Files.readAllBytes(passwordFile))
@@ -104,8 +83,7 @@ final class DatabaseOptions {
                     .findFirst()
                     .orElse("");
         } catch (IOException e) {
-            throw bad("the password cannot be read from " + passwordFile + " ("
-                    + e.getClass().getSimpleName() + ")");
+            throw bad("cannot read " + passwordFile + "; it must be a text file in UTF-8 or UTF-16");
         }
     }
 

@@ -12,8 +12,7 @@ import picocli.CommandLine.Command;
 /** Deletes events that were given up or never leave. */
 @Command(
         name = "discard",
-        description = "Deletes events that were given up, or by their ids also pending ones that never leave: they are"
-                + " never sent. Needs --yes.",
+        description = "Delete quarantined events, or stuck pending events by ID. Needs --yes.",
         usageHelpAutoWidth = true)
 final class DiscardCommand extends QuarantineCommand {
 

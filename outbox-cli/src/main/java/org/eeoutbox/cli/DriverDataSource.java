@@ -25,14 +25,9 @@ final class DriverDataSource implements DataSource {
         this.login = login;
     }
 
-    /** Returns null if no driver takes the URL. */
-    static DriverDataSource of(String url, Properties login) {
-        try {
-            DriverManager.setLoginTimeout(LOGIN_SECONDS);
-            return new DriverDataSource(DriverManager.getDriver(url), url, login);
-        } catch (SQLException e) {
-            return null;
-        }
+    static DriverDataSource of(Driver driver, String url, Properties login) {
+        DriverManager.setLoginTimeout(LOGIN_SECONDS);
+        return new DriverDataSource(driver, url, login);
     }
 
     /** A driver's message may repeat the URL, and the URL may hold a password. */
@@ -41,12 +36,14 @@ final class DriverDataSource implements DataSource {
         try {
             Connection connection = driver.connect(url, login);
             if (connection == null) {
-                throw new SQLException("the address of the database cannot be understood", "08001");
+                throw new SQLException("invalid database URL", "08001");
             }
             return connection;
         } catch (SQLException e) {
-            String message = String.valueOf(e.getMessage()).replace(url, "the address");
+            String message = Secrets.hideUrl(String.valueOf(e.getMessage()), url);
             throw new SQLException(message, e.getSQLState(), e.getErrorCode());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw DatabaseUrl.invalid();
         }
     }
 

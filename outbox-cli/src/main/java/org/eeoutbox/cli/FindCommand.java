@@ -8,23 +8,29 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists events. */
-@Command(name = "find", description = "Lists events.", usageHelpAutoWidth = true)
+@Command(name = "find", description = "List events that match all given filters.", usageHelpAutoWidth = true)
 final class FindCommand extends DatabaseCommand {
 
     @Option(
             names = "--state",
+            paramLabel = "STATE",
             defaultValue = "quarantined",
-            description = "pending, waiting, quarantined (the default) or published.")
+            description = "pending, waiting, quarantined (default) or published.")
     private EventState state;
 
     @Mixin
     private CriteriaOptions criteria;
 
-    @Option(names = "--limit", defaultValue = "50", description = "The most events to list (default 50).")
+    @Option(names = "--limit", defaultValue = "50", paramLabel = "N", description = "Page size. Default: 50.")
     private int limit;
 
-    @Option(names = "--after", paramLabel = "PLACE", description = "Go on where the last list ended, as it said.")
+    @Option(names = "--after", paramLabel = "CURSOR", description = "Continue from the previous page's cursor.")
     private String after;
+
+    @Override
+    CriteriaOptions criteria() {
+        return criteria;
+    }
 
     @Override
     int run(OutboxOperations operations, Report report) {

@@ -4,21 +4,25 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
 /** The operations on the outbox from a shell, by JDBC alone. */
 @Command(
         name = "outboxctl",
-        description = "Looks at the events of an outbox and decides about those that were given up.",
+        description = "Inspect and repair the events of an outbox, and manage its tables.",
         synopsisSubcommandLabel = "COMMAND",
         usageHelpAutoWidth = true,
         subcommands = {
@@ -31,21 +35,22 @@ import picocli.CommandLine.TypeConversionException;
             SkipCommand.class,
             ReplayCommand.class,
             PauseCommand.class,
-            ResumeCommand.class
+            ResumeCommand.class,
+            SchemaCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0: all was done",
-            "1: nothing, or not all, was done, or it was refused",
-            "2: the command cannot be understood",
+            "0: success",
+            "1: refused, or not completely done; the output says why",
+            "2: invalid arguments or input file",
             "3: the database cannot be reached or used",
-            "70: a fault of outboxctl itself"
+            "70: internal error"
         },
         footer = {
             "",
-            "The database: --url, --user and --password (asks), or --password-file;",
-            "or OUTBOX_URL, OUTBOX_USER and OUTBOX_PASSWORD in the environment.",
-            "'outboxctl COMMAND --help' explains a command."
+            "Connect with --url, --user and --password (prompts) or --password-file,",
+            "or set OUTBOX_URL, OUTBOX_USER and OUTBOX_PASSWORD.",
+            "Run 'outboxctl COMMAND -h' for a command's options."
         })
 public final class Outboxctl {
 
@@ -53,7 +58,11 @@ public final class Outboxctl {
     static final int DATABASE = 3;
     private static final int FAULT = 70;
 
-    @Option(names = "--help", usageHelp = true, description = "Show this.")
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Show this help.")
     private boolean help;
 
     private final Map<String, String> environment;
@@ -70,6 +79,11 @@ public final class Outboxctl {
     public static void main(String[] args) {
         PrintWriter out = writer(FileDescriptor.out);
         PrintWriter err = writer(FileDescriptor.err);
+        if (String.join("", args).contains("\uFFFD") && !"UTF-8".equals(System.getProperty("native.encoding"))) {
+            err.println("outboxctl: this locale cannot represent an argument's characters; set LC_ALL=C.UTF-8");
+            System.exit(CommandLine.ExitCode.USAGE);
+        }
+        Drivers.disableLogging();
         int exitCode = commandLine(System.getenv()).setOut(out).setErr(err).execute(args);
         out.flush();
         err.flush();
@@ -79,17 +93,24 @@ public final class Outboxctl {
     static CommandLine commandLine(Map<String, String> environment) {
         CommandLine line = new CommandLine(new Outboxctl(environment));
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.setSubcommandsCaseInsensitive(true);
+        line.setOptionsCaseInsensitive(true);
+        Instant now = Instant.now();
+        line.registerConverter(TimeArgument.class, text -> TimeArgument.parse(text, now));
         line.registerConverter(UUID.class, Outboxctl::id);
-        line.setParameterExceptionHandler((e, args) -> refuse(e));
+        line.setParameterExceptionHandler(
+                (e, args) -> refuse(e.getCommandLine(), Secrets.hideArguments(e.getMessage(), List.of(args))));
         line.setExecutionExceptionHandler((e, command, parsed) -> fail(e, command));
         return line;
     }
 
     private static UUID id(String text) {
         try {
-            return UUID.fromString(text);
+            // MySQL's clients show an ID as 32 hex digits.
+            return UUID.fromString(text.strip()
+                    .replaceFirst("^(?:0[xX])?(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5"));
         } catch (IllegalArgumentException e) {
-            throw new TypeConversionException("'" + text + "' is no id of an event; 'outboxctl find' lists them");
+            throw new TypeConversionException("'" + text + "' is not an event ID; 'outboxctl find' lists them");
         }
     }
 
@@ -102,26 +123,29 @@ public final class Outboxctl {
         return environment;
     }
 
-    private static int refuse(ParameterException e) {
-        CommandLine command = e.getCommandLine();
+    private static int refuse(CommandLine command, String message) {
         command.getErr()
-                .println("outboxctl: " + Texts.lines(e.getMessage()) + "\nTry '"
+                .println("outboxctl: " + Texts.lines(message) + "\nTry '"
                         + command.getCommandSpec().qualifiedName() + " --help'.");
         return CommandLine.ExitCode.USAGE;
     }
 
     private static int fail(Exception e, CommandLine command) {
+        if (e instanceof SQLException failure) {
+            command.getErr().println("outboxctl: database error" + Texts.lines(SqlErrors.describe(failure)));
+            return DATABASE;
+        }
         if (e instanceof OutboxStoreException || e instanceof OutboxConfigurationException) {
             String hint = e instanceof OutboxConfigurationException
-                    ? "This is not the outbox that was meant, or not ready: look at --url, --schema and --prefix first. "
+                    ? "No usable outbox found; check --url, --schema and --prefix. "
                     : "";
             command.getErr().println("outboxctl: " + hint + Texts.lines(e.getMessage()));
             return DATABASE;
         }
         if (e instanceof OutboxException) {
-            return refuse(new ParameterException(command, e.getMessage(), e));
+            return refuse(command, e.getMessage());
         }
-        command.getErr().println("outboxctl: this should not happen: " + Texts.lines(e.toString()));
+        command.getErr().println("outboxctl: internal error: " + Texts.lines(e.toString()));
         e.printStackTrace(command.getErr());
         return FAULT;
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** Stops a channel. */
 @Command(
         name = "pause",
-        description = "Stops the relays of a channel. Events are captured as before, and wait.",
+        description = "Stop publishing a channel. New events are still stored.",
         usageHelpAutoWidth = true)
 final class PauseCommand extends ChannelCommand {
 

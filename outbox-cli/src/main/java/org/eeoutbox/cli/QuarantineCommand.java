@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** A decision about quarantined events: about some by their ids, or about many by criteria. */
 abstract class QuarantineCommand extends ChangeCommand {
 
-    @Parameters(paramLabel = "ID", arity = "0..*", description = "The events; or say by the options which.")
+    @Parameters(paramLabel = "ID", arity = "0..*", description = "Event IDs. Alternatively use filters or --all.")
     private List<UUID> ids = new ArrayList<>();
 
     @Mixin
@@ -37,12 +37,16 @@ abstract class QuarantineCommand extends ChangeCommand {
     }
 
     @Override
+    CriteriaOptions criteria() {
+        return criteria;
+    }
+
+    @Override
     void check() {
         super.check();
         int ways = (ids.isEmpty() ? 0 : 1) + (criteria.isEmpty() ? 0 : 1) + (all ? 1 : 0);
         if (ways != 1) {
-            throw bad("say which events: by their ids, or by options such as --channel, or --all of them"
-                    + (ways == 0 ? "" : "; not in several of these ways"));
+            throw bad("select events with exactly one of: IDs, filters such as --channel, or --all");
         }
     }
 

@@ -7,7 +7,7 @@ import org.eeoutbox.operations.Outcome;
 import picocli.CommandLine.Command;
 
 /** Tries what an aggregate stands at. */
-@Command(name = "release", description = "Tries the event at which an aggregate stands now.", usageHelpAutoWidth = true)
+@Command(name = "release", description = "Retry the event that blocks an aggregate.", usageHelpAutoWidth = true)
 final class ReleaseCommand extends AggregateCommand {
 
     @Override

@@ -19,15 +19,17 @@ import picocli.CommandLine.Parameters;
 /** Puts other content into an event. */
 @Command(
         name = "repair",
-        description =
-                "Puts other content into an event that failed, which stays where it is: republish or release it"
-                        + " then. A pending one leaves at once. Needs --yes: the old content is lost, so save it with 'show --payload-file'.",
+        description = {
+            "Replace an event's payload or headers. Needs --yes.",
+            "The old content is lost: save it with 'show --payload-file'. Afterwards, republish or release a failed"
+                    + " event; a pending one is published at once."
+        },
         usageHelpAutoWidth = true)
 final class RepairCommand extends ChangeCommand {
 
     private static final int MAX_MIB = 256;
 
-    @Parameters(paramLabel = "ID", description = "The event.")
+    @Parameters(paramLabel = "ID", description = "Event ID.")
     private UUID id;
 
     @ArgGroup
@@ -36,7 +38,7 @@ final class RepairCommand extends ChangeCommand {
     @ArgGroup
     private Headers headers = new Headers();
 
-    @Option(names = "--content-type", paramLabel = "TYPE", description = "Another media type, with a payload.")
+    @Option(names = "--content-type", paramLabel = "TYPE", description = "Content type of the new payload.")
     private String contentType;
 
     @Option(
@@ -49,10 +51,13 @@ final class RepairCommand extends ChangeCommand {
 
     static final class Payload {
 
-        @Option(names = "--payload-file", paramLabel = "FILE", description = "The payload; - for standard input.")
+        @Option(
+                names = "--payload-file",
+                paramLabel = "FILE",
+                description = "New payload, at most 256 MiB; - for standard input.")
         private Path file;
 
-        @Option(names = "--tombstone", description = "No payload.")
+        @Option(names = "--tombstone", description = "Remove the payload.")
         private boolean tombstone;
     }
 
@@ -61,10 +66,10 @@ final class RepairCommand extends ChangeCommand {
         @Option(
                 names = "--header",
                 paramLabel = "NAME=VALUE",
-                description = "A header; all that the event shall have are named, each with an option.")
+                description = "Replace all headers. Repeat it for each header.")
         private Map<String, String> named;
 
-        @Option(names = "--no-headers", description = "No headers.")
+        @Option(names = "--no-headers", description = "Remove all headers.")
         private boolean none;
     }
 
@@ -79,13 +84,13 @@ final class RepairCommand extends ChangeCommand {
         boolean payloadGiven = payload.file != null || payload.tombstone;
         boolean headersGiven = headers.named != null || headers.none;
         if (!payloadGiven && !headersGiven) {
-            throw bad("say what to repair: --payload-file, --tombstone, --header or --no-headers");
+            throw bad("nothing to repair; add --payload-file, --tombstone, --header or --no-headers");
         }
         if (payload.file != null && !payload.file.toString().equals("-") && !Files.isReadable(payload.file)) {
-            throw bad("there is no file " + payload.file + " that can be read");
+            throw bad("--payload-file " + payload.file + " is missing or unreadable");
         }
         if (contentType != null && !payloadGiven) {
-            throw bad("--content-type is for a new payload: add --payload-file or --tombstone");
+            throw bad("--content-type needs a new payload: add --payload-file or --tombstone");
         }
     }
 
@@ -122,12 +127,11 @@ final class RepairCommand extends ChangeCommand {
             }
             if (read.length == 0) {
                 throw bad(
-                        "the new payload is empty, perhaps since what was to write it has failed; for none at all there"
-                                + " is --tombstone");
+                        "the new payload is empty; check the command that wrote it, or remove the payload with --tombstone");
             }
             return read;
         } catch (IOException e) {
-            throw bad("the payload cannot be read: " + e.getMessage());
+            throw bad("cannot read the payload: " + e.getMessage());
         }
     }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 /** Sends history once more. */
 @Command(
         name = "replay",
-        description = "Sends published events once more, with the same ids. Needs --from, --until and --yes.",
+        description = "Publish events from the history again, with the same IDs. Needs --from, --until and --yes.",
         usageHelpAutoWidth = true)
 final class ReplayCommand extends ChangeCommand {
 
@@ -22,10 +22,15 @@ final class ReplayCommand extends ChangeCommand {
     }
 
     @Override
+    CriteriaOptions criteria() {
+        return criteria;
+    }
+
+    @Override
     void check() {
         super.check();
         if (!criteria.hasTime()) {
-            throw bad("say when the events were published, by --from and --until");
+            throw bad("replay needs a time range; set --from and --until");
         }
     }
 

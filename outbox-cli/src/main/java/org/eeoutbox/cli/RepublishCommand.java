@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 /** Sends given up events. */
 @Command(
         name = "republish",
-        description = "Sends events that were given up, with as many attempts as new ones. Many at once need --yes.",
+        description = "Retry quarantined events and reset their attempts. Filters and --all need --yes.",
         usageHelpAutoWidth = true)
 final class RepublishCommand extends QuarantineCommand {
 

@@ -6,7 +6,7 @@ import org.eeoutbox.operations.Outcome;
 import picocli.CommandLine.Command;
 
 /** Lets a channel go on. */
-@Command(name = "resume", description = "Lets the relays of a paused channel go on.", usageHelpAutoWidth = true)
+@Command(name = "resume", description = "Resume publishing a paused channel.", usageHelpAutoWidth = true)
 final class ResumeCommand extends ChannelCommand {
 
     @Override

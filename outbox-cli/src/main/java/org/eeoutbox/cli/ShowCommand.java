@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 /** Tells all about one event. */
 @Command(
         name = "show",
-        description = "Tells all about one event, and what its aggregate stands at.",
+        description = "Show an event, its last error and what blocks its aggregate.",
         usageHelpAutoWidth = true)
 final class ShowCommand extends DatabaseCommand {
 
-    @Parameters(paramLabel = "ID", description = "The event.")
+    @Parameters(paramLabel = "ID", description = "Event ID.")
     private UUID id;
 
-    @Option(names = "--payload", description = "Show what it carries too.")
+    @Option(names = "--payload", description = "Include the payload and headers.")
     private boolean payload;
 
     @Option(names = "--payload-file", paramLabel = "FILE", description = "Write the payload into a new file.")
@@ -43,7 +43,7 @@ final class ShowCommand extends DatabaseCommand {
             throw bad("--decrypt needs --payload-file, so that clear text stays out of terminals and logs");
         }
         if (payloadFile != null && Files.exists(payloadFile)) {
-            throw bad(payloadFile + " exists; name a new file");
+            throw bad(payloadFile + " already exists; choose another file name");
         }
     }
 
@@ -65,7 +65,8 @@ final class ShowCommand extends DatabaseCommand {
         }
         report.details(details.get(), payload ? content : Optional.empty());
         if (payloadFile != null && bytes.isEmpty()) {
-            tell("outboxctl: no file was written, since the event has no payload; 'repair --tombstone' restores that");
+            tell(
+                    "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");
             return Outboxctl.NOT_DONE;
         }
         return 0;
@@ -83,7 +84,7 @@ final class ShowCommand extends DatabaseCommand {
             }
             Files.write(payloadFile, bytes);
         } catch (IOException e) {
-            throw bad("the payload cannot be written: " + e);
+            throw bad("cannot write the payload: " + e);
         }
     }
 }

@@ -11,12 +11,12 @@ import picocli.CommandLine.Parameters;
 /** Leaves out what an aggregate stands at. */
 @Command(
         name = "skip",
-        description = "Lets an aggregate go on without the event at which it stands, which goes to quarantine."
-                + " Needs --yes: the order is lost.",
+        description = "Quarantine the event that blocks an aggregate and publish its successors."
+                + " Breaks their order, so it needs --yes.",
         usageHelpAutoWidth = true)
 final class SkipCommand extends AggregateCommand {
 
-    @Parameters(index = "3", paramLabel = "EVENT", description = "The id of that event.")
+    @Parameters(index = "3", paramLabel = "EVENT", description = "ID of the blocking event.")
     private UUID event;
 
     @Override

@@ -36,7 +36,7 @@ final class TableReport implements Report {
         List<List<String>> rows = new ArrayList<>(List.of(HEADER));
         page.events().forEach(event -> rows.add(row(event)));
         table(rows);
-        page.next().ifPresent(next -> out.println("There are more; go on with --after " + next));
+        page.next().ifPresent(next -> out.println("Next page: --after " + next));
     }
 
     private static List<String> row(EventInfo event) {
@@ -92,7 +92,7 @@ final class TableReport implements Report {
         line("event", event.id().toString());
         line("state", Names.of(event.state()) + " since " + event.since());
         line("aggregate", event.aggregate().toString());
-        line("sequence", event.sequence().isPresent() ? sequence(event) : "none: its order does not matter");
+        line("sequence", event.sequence().isPresent() ? sequence(event) : "none: unordered");
         line("type", event.type() + ", version " + event.version());
         line("occurred", event.occurredAt().toString());
         line(
@@ -110,10 +110,10 @@ final class TableReport implements Report {
     private static String block(EventInfo event, EventDetails.Block block) {
         String which = block.eventId().equals(event.id()) ? "this event" : "event " + block.eventId();
         return block.held()
-                ? "the aggregate stands at " + which + " since " + block.since() + "; " + block.waiting()
+                ? "the aggregate is blocked by " + which + " since " + block.since() + "; " + block.waiting()
                         + " events wait behind it"
-                : "the aggregate has left out " + which + " since " + block.since()
-                        + "; the next one will name sequence " + block.previousSequence() + " as its predecessor";
+                : "the aggregate has skipped " + which + " since " + block.since()
+                        + "; the next event will name sequence " + block.previousSequence() + " as its predecessor";
     }
 
     private void content(EventContent content) {

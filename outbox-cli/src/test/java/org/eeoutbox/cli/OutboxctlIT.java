@@ -138,7 +138,7 @@ class OutboxctlIT {
         assertThat(ctl("show", POISON.toString(), "--payload-file", file.toString()).exitCode)
                 .isEqualTo(2);
         assertThat(ctl("show", POISON.toString()).out)
-                .contains("the aggregate stands at this event since")
+                .contains("the aggregate is blocked by this event since")
                 .as("no value looks like a line of its own")
                 .contains("\n           xxx");
         Answer none = ctl("show", UUID.randomUUID().toString());
@@ -237,7 +237,7 @@ class OutboxctlIT {
         Answer second = ctl("republish", id, "--reason", "me too", "--output", "json");
         assertThat(second.exitCode).isEqualTo(1);
         assertThat(second.json().getJsonArray("results").getJsonObject(0).getString("explanation"))
-                .contains("it waits to be sent (retry");
+                .contains("but waiting (retry");
         assertThat(query("SELECT convert_from(payload, 'UTF8') || headers || reason FROM outbox_waiting WHERE id = '"
                         + id + "'"))
                 .containsExactly("{\"fixed\":\"é\"}{\"trace\":\"1\"}retry");
@@ -297,7 +297,7 @@ class OutboxctlIT {
                 .json();
         assertThat(replayed.getInt("done")).isEqualTo(1);
         assertThat(ctl("skip", "orders", "order", "é 1", POISON.toString(), "--reason", "why", "--yes").out)
-                .contains("1 events behind it leave");
+                .contains("events unblocked: 1");
         assertThat(ctl("skip", "orders", "order", "é 1", POISON.toString(), "--reason", "why", "--yes").exitCode)
                 .isEqualTo(1);
         Answer discarded = ctl("discard", "--channel", "orders", "--reason", "why", "--yes");
@@ -329,7 +329,7 @@ class OutboxctlIT {
         assertThat(query("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
                 .hasSize(1);
         assertThat(ctl("resume", "orders", "--reason", "done").exitCode).isZero();
-        assertThat(ctl("pause", "nonsense", "--reason", "why").out).contains("known are [orders]");
+        assertThat(ctl("pause", "nonsense", "--reason", "why").out).contains("Known channels: [orders]");
     }
 
     @ParameterizedTest
@@ -341,7 +341,7 @@ class OutboxctlIT {
                 "find --limit x",
                 "find --limit 0",
                 "find --from yesterday",
-                "find --from 2026-11-30T12:00:00",
+                "find --from 01/02/2026",
                 "find --from 2026-11-30T12:00:00Z --until 2026-11-30T12:00:00Z",
                 "find --after nonsense",
                 "find --state pending --error-kind x",
@@ -444,10 +444,8 @@ class OutboxctlIT {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-Dmariadb.logging.disable=true",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Outboxctl.class.getName()));
+                "-jar",
+                Path.of("target", "outboxctl.jar").toAbsolutePath().toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder process = new ProcessBuilder(command);
         process.environment().put("LC_ALL", "C.UTF-8");

@@ -87,6 +87,11 @@ abstract class OutboxctlServerContract {
                 .contains("repair bob", "republish bob", "discard bob", "replay bob", "pause bob", "resume bob");
     }
 
+    @Test
+    void managesTheSchema() throws Exception {
+        new SchemaScenario(server).verify();
+    }
+
     private static void succeeds(String... arguments) {
         Answer answer = ctl(arguments);
         assertThat(answer.exitCode()).as(answer.err()).isZero();
@@ -96,6 +101,7 @@ abstract class OutboxctlServerContract {
         ProcessBuilder process = OutboxctlIT.process(server.jdbcUrl(), arguments);
         // The JVM would report this variable on stderr.
         process.environment().remove("JAVA_TOOL_OPTIONS");
+        process.environment().put("OUTBOX_DRIVER", server.product().driverJar().toString());
         process.environment().put("OUTBOX_USER", server.user());
         process.environment().put("OUTBOX_PASSWORD", server.password());
         return OutboxctlIT.answer(process, "");

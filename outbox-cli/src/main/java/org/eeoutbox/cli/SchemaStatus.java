@@ -1,0 +1,46 @@
+package org.eeoutbox.cli;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.Scripts;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How a database's tables compare with this release.
+ *
+ * @param problem why an application would reject the tables
+ */
+@NullMarked
+record SchemaStatus(String database, int version, int latest, Optional<String> problem) {
+
+    /** Runs the application's own startup check, after the pending scripts if {@code migrate} is set. */
+    static SchemaStatus check(Connection connection, Scripts scripts, boolean migrate) throws SQLException {
+        Optional<String> problem = new Migrations(connection, scripts.dialect(), scripts.names()).check(migrate, ".");
+        return new SchemaStatus(scripts.dialect().name(), scripts.installed(connection), scripts.latest(), problem);
+    }
+
+    int exitCode() {
+        return problem.isEmpty() ? 0 : Outboxctl.NOT_DONE;
+    }
+
+    String text() {
+        return problem.orElse("Schema version " + version
+                + (version > latest
+                        ? " is newer than this release's " + latest + ", and compatible."
+                        : " is up to date."));
+    }
+
+    JsonObjectBuilder json() {
+        return Json.createObjectBuilder()
+                .add("database", database)
+                .add("version", version)
+                .add("latest", latest)
+                .add("upToDate", problem.isEmpty())
+                .add("problem", problem.<JsonValue>map(Json::createValue).orElse(JsonValue.NULL));
+    }
+}
