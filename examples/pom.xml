@@ -17,6 +17,7 @@
   </properties>
 
   <modules>
+    <module>migrations</module>
     <module>orders</module>
     <module>billing</module>
     <module>demo</module>

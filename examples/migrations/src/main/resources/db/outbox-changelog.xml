@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<databaseChangeLog xmlns="http://www.liquibase.org/xml/ns/dbchangelog"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://www.liquibase.org/xml/ns/dbchangelog http://www.liquibase.org/xml/ns/dbchangelog/dbchangelog-latest.xsd">
+
+  <!-- The scripts are read from outbox-jpa's jar. The preconditions skip versions that are already installed. -->
+  <property name="outbox.ddl" value="META-INF/outbox/ddl/postgresql" dbms="postgresql"/>
+  <property name="outbox.ddl" value="META-INF/outbox/ddl/mariadb" dbms="mariadb"/>
+  <property name="outbox.ddl" value="META-INF/outbox/ddl/mysql" dbms="mysql"/>
+  <property name="outbox.ddl" value="META-INF/outbox/ddl/h2" dbms="h2"/>
+
+  <changeSet id="outbox-1" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <not>
+        <tableExists tableName="outbox_schema"/>
+      </not>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v1.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
+
+  <changeSet id="outbox-2" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 2</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v2.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
+</databaseChangeLog>
