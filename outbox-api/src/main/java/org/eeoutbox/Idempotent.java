@@ -13,10 +13,9 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @Incoming("orders")
- * @Blocking
  * @Idempotent("billing")
- * public void bill(ConsumerRecord<String, byte[]> order) {
- *     em.persist(Invoice.of(order.value()));
+ * public void bill(OrderPlaced order) {
+ *     em.persist(Invoice.of(order));
  * }
  * }</pre>
  *
@@ -28,7 +27,11 @@ import java.lang.annotation.Target;
  * next delivery is processed. Only what takes part in the transaction is covered: not a mail, not a call to another
  * service.
  *
- * <p><b>The id</b> comes from the first parameter that has one: a parameter marked with {@link EventId}; a
+ * <p><b>A typed consumer</b>, as above, needs no parameter for the id: the outbox calls it and acks after the commit.
+ * Methods that take different event types may share a name. To call one from your own code, give it an
+ * {@link EventMetadata} parameter.
+ *
+ * <p>Otherwise <b>the id</b> comes from the first parameter that has one: a parameter marked with {@link EventId}; a
  * {@link ReceivedEvent}; a Reactive Messaging {@code Message}, whose metadata is looked at; a Kafka
  * {@code ConsumerRecord}; the metadata of SmallRye's connectors ({@code IncomingKafkaRecordMetadata},
  * {@code IncomingAmqpMetadata}, {@code IncomingJmsMessageMetadata}, {@code IncomingRabbitMQMetadata},

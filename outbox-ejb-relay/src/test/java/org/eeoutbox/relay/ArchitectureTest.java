@@ -35,6 +35,14 @@ class ArchitectureTest {
             .resideInAnyPackage("org.eeoutbox.relay.ejb..", "jakarta.ejb..", "io.smallrye..");
 
     @ArchTest
+    static final ArchRule consumersKnowNoServerAndNoConnector = noClasses()
+            .that()
+            .resideInAnyPackage("org.eeoutbox.relay.consumer..", "org.eeoutbox.relay.delivery..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.eeoutbox.relay.ejb..", "jakarta.ejb..", "io.smallrye..");
+
+    @ArchTest
     static final ArchRule noPackageCycles =
             slices().matching("org.eeoutbox.(**)").should().beFreeOfCycles();
 

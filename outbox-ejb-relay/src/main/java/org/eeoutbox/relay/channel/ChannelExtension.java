@@ -5,7 +5,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.literal.InjectLiteral;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
@@ -14,9 +13,8 @@ import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
-import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
-import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
@@ -31,20 +29,30 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.eclipse.microprofile.reactive.messaging.Channel;
-import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.MessagingDefaults;
 import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.consumer.ConsumerDiscovery;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerRoutes;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.FailurePolicy;
+import org.eeoutbox.relay.delivery.ConsumerRuntime;
+import org.eeoutbox.relay.delivery.LocalChannel;
+import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.BoundChannel;
 
@@ -58,6 +66,7 @@ public class ChannelExtension implements Extension {
 
     private final Set<Outboxed> events = new HashSet<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
+    private final ConsumerDiscovery consumers = new ConsumerDiscovery();
     private final ChannelUsers users = new ChannelUsers();
     private final ConfigurationMaps maps = new ConfigurationMaps();
     private final MessagingDefaults defaults = new MessagingDefaults();
@@ -65,7 +74,9 @@ public class ChannelExtension implements Extension {
     private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
     private RelayMode mode = RelayMode.POLLING;
     private Config config;
+    private ConsumerRoutes routes;
     private RelaySettings settings;
+    private Dispatcher dispatcher;
 
     /** For the container. */
     public ChannelExtension() {}
@@ -78,10 +89,16 @@ public class ChannelExtension implements Extension {
 
     /** Without naming messaging's annotations, which a server that only stores events may lack. */
     void user(@Observes ProcessAnnotatedType<?> type) {
+        Class<?> javaClass = type.getAnnotatedType().getJavaClass();
         // By name, since another WAR of the same EAR may have its own.
-        if (MESSAGING_IS_THERE
-                && !type.getAnnotatedType().getJavaClass().getName().equals(EmitterHolder.class.getName())) {
+        if (Set.of(EmitterHolder.class.getName(), StreamHolder.class.getName()).contains(javaClass.getName())) {
+            if ((javaClass == EmitterHolder.class || javaClass == StreamHolder.class)
+                    && !type.getAnnotatedType().isAnnotationPresent(OutboxChannel.class)) {
+                type.veto();
+            }
+        } else if (MESSAGING_IS_THERE) {
             users.add(type.getAnnotatedType());
+            consumers.type(type);
         }
     }
 
@@ -97,37 +114,40 @@ public class ChannelExtension implements Extension {
         }
     }
 
-    void holder(@Observes ProcessAnnotatedType<EmitterHolder> type) {
-        if (!type.getAnnotatedType().isAnnotationPresent(OutboxChannel.class)) {
-            type.veto();
+    void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
+        config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
+        routes = new ConsumerRoutes(consumers, config);
+        attempt(() -> {
+            mode = RelayMode.of(config);
+            routes.plan(names().stream()
+                    .filter(name -> mode == RelayMode.POLLING || !users.uses(name))
+                    .collect(Collectors.toSet()));
+            if (mode == RelayMode.POLLING) {
+                read();
+            } else {
+                (mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL).log();
+            }
+        });
+        if (problems.isEmpty()) {
+            brokerChannels().forEach(channel -> Holders.addEmitter(discovery, channel.name()));
+            routes.subscriptions().forEach((channel, source) -> Holders.addStream(discovery, channel, source));
         }
     }
 
-    void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
-        config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
-        try {
-            mode = RelayMode.of(config);
-        } catch (OutboxConfigurationException e) {
-            problems.add(e);
-            return;
-        }
-        if (mode != RelayMode.POLLING) {
-            (mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL).log();
-            return;
-        }
-        try {
-            read();
-        } catch (OutboxConfigurationException e) {
-            problems.add(e);
-        }
-        if (problems.isEmpty()) {
-            channels.keySet().forEach(channel -> addHolder(discovery, channel));
-        }
+    private List<ChannelSettings> brokerChannels() {
+        return channels.values().stream()
+                .filter(channel -> !isLocal(channel.name()))
+                .toList();
     }
 
     private void read() {
         ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
         Set<String> names = names();
+        for (String channel : routes.onlyConsumed()) {
+            if (names.remove(channel)) {
+                ConsumerLog.ONLY_CONSUMED.log(null, channel);
+            }
+        }
         if (!MESSAGING_IS_THERE && !names.isEmpty()) {
             problems.add(new OutboxConfigurationException("Events leave through Reactive Messaging, and the application"
                     + " has none: on Payara add outbox-smallrye to it, on WildFly switch its subsystem on, on Open"
@@ -137,12 +157,16 @@ public class ChannelExtension implements Extension {
         for (String channel : names) {
             try {
                 users.refuseFor(channel);
-                channels.put(channel, reader.read(channel));
+                channels.put(
+                        channel,
+                        isLocal(channel)
+                                ? new ChannelSettings(channel, "local", new LocalChannel())
+                                : reader.read(channel));
             } catch (OutboxConfigurationException e) {
                 problems.add(e);
             }
         }
-        for (String key : config.getPropertyNames()) {
+        for (String key : new ConfigReader(config).keys()) {
             if (KnownKeys.channelOf(key).filter(name -> !names.contains(name)).isPresent()
                     && !KnownKeys.isGuessed(config, key)) {
                 RelayLog.CHANNEL_SETTING.log("The key '" + key
@@ -166,15 +190,16 @@ public class ChannelExtension implements Extension {
         return names;
     }
 
-    private static void addHolder(AfterTypeDiscovery discovery, String channel) {
-        AnnotatedTypeConfigurator<EmitterHolder> holder =
-                discovery.addAnnotatedType(EmitterHolder.class, "outbox-emitter-" + channel);
-        holder.removeAll().add(ApplicationScoped.Literal.INSTANCE).add(new OutboxChannel.Literal(channel));
-        holder.filterFields(field -> field.getJavaMember().getName().equals(EmitterHolder.FIELD))
-                .forEach(field -> field.removeAll()
-                        .add(InjectLiteral.INSTANCE)
-                        .add(new ChannelLiteral(channel))
-                        .add(new UnboundedLiteral()));
+    private void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (OutboxConfigurationException e) {
+            problems.add(e);
+        }
+    }
+
+    void consumer(@Observes ProcessManagedBean<?> event) {
+        attempt(() -> consumers.bean(event));
     }
 
     void messagingConfig(@Observes ProcessInjectionPoint<?, Instance<Config>> point) {
@@ -188,17 +213,21 @@ public class ChannelExtension implements Extension {
     /** Not later: Reactive Messaging starts the channels after the validation, and what it throws would hide ours. */
     void report(@Observes AfterBeanDiscovery discovery) {
         defaults.addBeans(discovery);
+        if (problems.isEmpty()) {
+            attempt(consumers::requireBeans);
+        }
         problems.forEach(discovery::addDefinitionError);
     }
 
     /** Again, now that configuration maps can be read. Throwing here keeps Reactive Messaging from starting. */
     void validate(
             @Observes @Priority(Interceptor.Priority.APPLICATION) AfterDeploymentValidation event, BeanManager beans) {
+        routes.configure(defaults, name -> maps.find(name, beans), mode == RelayMode.POLLING);
         if (settings != null) {
             ChannelReader reader = new ChannelReader(
                     config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log, defaults.isActive());
-            channels.replaceAll((name, early) -> reader.read(name));
-            channels.values().forEach(channel -> defaults.put(channel.properties(config)));
+            channels.replaceAll((name, early) -> isLocal(name) ? early : reader.read(name));
+            brokerChannels().forEach(channel -> defaults.put(channel.properties(config)));
             readSettings();
         }
     }
@@ -249,16 +278,52 @@ public class ChannelExtension implements Extension {
      * The way out.
      *
      * @param beans where to find the emitters
-     * @return a new publisher for all channels
+     * @return a new publisher for the channels that have a connector
      */
     public Publisher publisher(Instance<Object> beans) {
         Map<String, ChannelSender> byName = new HashMap<>();
-        channels.forEach((name, channel) -> {
+        brokerChannels().forEach(channel -> {
             ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
-            byName.put(name, new ChannelSender(channel, settings.source(), beans, buffer));
+            byName.put(channel.name(), new ChannelSender(channel, settings.source(), beans, buffer));
         });
         senders.addAll(byName.values());
         return new ChannelPublisher(byName);
+    }
+
+    /** A new publisher for all channels, local ones included. {@link ConsumerRuntime} owns their threads. */
+    public Publisher publisher(Instance<Object> beans, OutboxStore store, WorkerThreads threads) {
+        Set<String> local = channels.keySet().stream().filter(this::isLocal).collect(Collectors.toSet());
+        if (local.isEmpty()) {
+            return publisher(beans);
+        }
+        var served = new ConsumerRuntime.LocalChannels(local, settings.relay().workers(), settings.source());
+        return beans.select(ConsumerRuntime.class)
+                .get()
+                .deliverLocally(served, publisher(beans), dispatcher(beans), store, threads);
+    }
+
+    /** Subscribes to the incoming channels of typed consumers. {@link ConsumerRuntime} owns their threads. */
+    public void subscribe(Instance<Object> beans, WorkerThreads threads) {
+        for (String channel : routes.subscriptions().keySet()) {
+            FailurePolicy policy =
+                    new FailurePolicy(RelaySettings.retry(new ConfigReader(config)), routes.onFailure(channel));
+            StreamHolder stream = beans.select(StreamHolder.class, new OutboxChannel.Literal(channel))
+                    .get();
+            beans.select(ConsumerRuntime.class).get().subscribe(channel, policy, stream, dispatcher(beans), threads);
+        }
+    }
+
+    /** Whether a channel is delivered in process. */
+    public boolean isLocal(String channel) {
+        return routes.isLocal(channel);
+    }
+
+    /** The dispatcher for all typed and local consumers. */
+    public synchronized Dispatcher dispatcher(Instance<Object> beans) {
+        if (dispatcher == null) {
+            dispatcher = consumers.dispatcher(beans, config);
+        }
+        return dispatcher;
     }
 
     /**
@@ -270,35 +335,5 @@ public class ChannelExtension implements Extension {
     public FailureClassifier classifier(Instance<Object> beans) {
         Instance<FailureClassifier> own = beans.select(FailureClassifier.class);
         return (event, cause) -> new BrokerFailures(bound(event.channel())).classify(own, event, cause);
-    }
-
-    private static final class ChannelLiteral extends AnnotationLiteral<Channel> implements Channel {
-        private static final long serialVersionUID = 1L;
-
-        private final String value;
-
-        ChannelLiteral(String value) {
-            this.value = value;
-        }
-
-        @Override
-        public String value() {
-            return value;
-        }
-    }
-
-    /** The relay bounds what is in flight by itself; a connector's buffer that overflows would only fail its sends. */
-    private static final class UnboundedLiteral extends AnnotationLiteral<OnOverflow> implements OnOverflow {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public Strategy value() {
-            return Strategy.UNBOUNDED_BUFFER;
-        }
-
-        @Override
-        public long bufferSize() {
-            return 0;
-        }
     }
 }

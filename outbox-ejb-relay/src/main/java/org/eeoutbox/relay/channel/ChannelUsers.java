@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Channel;
-import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.eeoutbox.OutboxConfigurationException;
 
 /**
  * Where the application itself uses channels. A channel of the outbox is the outbox's alone: a second emitter would
- * send beside the outbox and its order, and a reader would take what is meant for the broker.
+ * send beside the outbox and its order, and an injected stream would take what is meant for the broker.
  */
 final class ChannelUsers {
 
@@ -28,7 +27,6 @@ final class ChannelUsers {
         type.getFields().forEach(field -> add(field.getAnnotation(Channel.class), field));
         for (AnnotatedCallable<?> callable : callables) {
             callable.getParameters().forEach(parameter -> add(parameter.getAnnotation(Channel.class), callable));
-            all(callable, Incoming.class).forEach(incoming -> add(incoming.value(), "@Incoming", callable));
             all(callable, Outgoing.class).forEach(outgoing -> add(outgoing.value(), "@Outgoing", callable));
         }
     }
@@ -68,5 +66,9 @@ final class ChannelUsers {
                     "The channel '" + channel + "' belongs to the outbox, and the" + " application uses it too: " + user
                             + ". Use another channel there; it may lead to the same topic.");
         }
+    }
+
+    boolean uses(String channel) {
+        return users.containsKey(channel);
     }
 }

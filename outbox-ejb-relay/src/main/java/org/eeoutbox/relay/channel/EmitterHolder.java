@@ -12,8 +12,6 @@ import org.eclipse.microprofile.reactive.messaging.Emitter;
 @ApplicationScoped
 class EmitterHolder {
 
-    static final String FIELD = "emitter";
-
     /** The annotation tells WildFly, which looks before any extension runs, that this archive needs Reactive Messaging. */
     @Channel("outbox")
     Emitter<Object> emitter;

@@ -27,6 +27,7 @@ import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.delivery.ConsumerRuntime;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.spi.ExternalReader;
@@ -73,6 +74,9 @@ public class RelayTimer {
     @Inject
     private Watch watch;
 
+    @Inject
+    private ConsumerRuntime consumers;
+
     @Resource(lookup = "java:comp/DefaultManagedThreadFactory")
     private ManagedThreadFactory threads;
 
@@ -86,7 +90,7 @@ public class RelayTimer {
     private final ReentrantLock reading = new ReentrantLock();
     private final LogLimiter troubles = new LogLimiter(System::nanoTime);
     private Relay relay;
-    private Duration stopGrace;
+    private Duration stopGrace = Duration.ofSeconds(10);
 
     /** For the container. */
     public RelayTimer() {}
@@ -94,6 +98,16 @@ public class RelayTimer {
     /** Timers come last: on WildFly they outlive a bean that could not start, and each time make another one. */
     @PostConstruct
     void start() {
+        try {
+            channels.subscribe(beans, new ManagedThreads(threads, contexts));
+            startRelayAndTimers();
+        } catch (RuntimeException e) {
+            consumers.stop(Duration.ZERO, () -> {});
+            throw e;
+        }
+    }
+
+    private void startRelayAndTimers() {
         if (channels.settings().isEmpty()) {
             watch.withoutRelay();
             if (channels.mode() == RelayMode.EXTERNAL) {
@@ -118,13 +132,15 @@ public class RelayTimer {
     /** Payara finds the method above by its name alone, so this one has another. */
     private void startRelay(RelaySettings settings) {
         stopGrace = settings.stopGrace();
+        OutboxStore store = store();
+        ManagedThreads managed = new ManagedThreads(threads, contexts);
         relay = new Relay(
-                store(),
-                channels.publisher(beans),
+                store,
+                channels.publisher(beans, store, managed),
                 channels.channels(),
                 settings.relay(),
                 new RelayRuntime(
-                        new ManagedThreads(threads, contexts),
+                        managed,
                         System::nanoTime,
                         () -> ThreadLocalRandom.current().nextDouble(),
                         channels.classifier(beans),
@@ -185,11 +201,15 @@ public class RelayTimer {
 
     @PreDestroy
     void stop() {
+        consumers.stop(stopGrace, this::stopRelay);
+        watch.end();
+    }
+
+    private void stopRelay() {
         if (relay != null) {
             commits.connect(null);
             relay.stop(stopGrace);
             RelayLog.STOPPED.log();
         }
-        watch.end();
     }
 }

@@ -1,11 +1,14 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -33,6 +36,9 @@ final class Batch {
     private static final long LINGER_NANOS = 1_000_000_000;
 
     final Shard shard;
+
+    /** On a local channel: the sends that wait only for the one in flight, oldest first. */
+    final Queue<Send> ready = new PriorityQueue<>(Comparator.comparingLong(send -> send.event.position()));
 
     private final int[] counts = new int[SendState.values().length];
     private final List<Failed> failures = new ArrayList<>();
@@ -176,6 +182,7 @@ final class Batch {
     /** Drops the queued sends: a later claim reads them again, and a connector may keep their predecessors for long. */
     void endClaim(long now) {
         phase = Phase.LINGERING;
+        ready.clear();
         settleAt = now;
         sends.forEach(send -> send.successor = null);
     }

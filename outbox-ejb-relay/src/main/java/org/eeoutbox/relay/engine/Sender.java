@@ -20,6 +20,7 @@ final class Sender {
     private final Mailbox mailbox;
     private final SendLedger ledger;
     private final long timeoutNanos;
+    private final boolean local;
     private long deadline;
     private long acks;
 
@@ -29,6 +30,7 @@ final class Sender {
         this.clock = relay.clock();
         this.ledger = ledger;
         this.mailbox = mailbox;
+        this.local = relay.publisher().isLocal(channel.name());
         this.timeoutNanos = relay.config().sendTimeout().toNanos();
     }
 
@@ -57,7 +59,25 @@ final class Sender {
                 batch.load(events, busy, limit, relay.failures(), event -> new Send(event, batch, mailbox, clock));
         relay.listeners().claimed(batch.shard.id, events.size());
         channel.throttle().spend(batch.sendable(), clock.getAsLong());
-        heads.forEach(this::send);
+        heads.forEach(this::offer);
+        sendNext(batch);
+    }
+
+    private void offer(Send send) {
+        if (local) {
+            send.batch.ready.add(send);
+        } else {
+            send(send);
+        }
+    }
+
+    /** The second half of the hold is left for the last local consumer, so that it finishes under the lock. */
+    private void sendNext(Batch batch) {
+        if (!batch.ready.isEmpty()
+                && batch.count(SendState.SENT) == 0
+                && untilWindowEnds(clock.getAsLong()) > relay.config().maxHold().toNanos() / 2) {
+            send(batch.ready.remove());
+        }
     }
 
     private void send(Send send) {
@@ -87,6 +107,7 @@ final class Sender {
             Send next = mail.nextMail;
             mail.nextMail = null;
             answered(mail);
+            sendNext(mail.batch);
             mail = next;
         }
         long now = clock.getAsLong();
@@ -126,7 +147,7 @@ final class Sender {
             relay.listeners().acked(send.event, send.nanosToAnswer());
         }
         if (send.successor != null) {
-            send(send.successor);
+            offer(send.successor);
         }
     }
 

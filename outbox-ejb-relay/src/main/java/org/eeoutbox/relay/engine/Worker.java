@@ -24,6 +24,7 @@ final class Worker implements Runnable {
     private static final int MOST_SHARDS = 4;
 
     private static final long ACK_GAP_NANOS = 1_000_000_000;
+    private static final long POOL_CHECK_NANOS = 100_000_000;
 
     /** So long the store may keep its connection: others of the application may want it. */
     private static final long SHIFT_NANOS = 100_000_000;
@@ -210,7 +211,11 @@ final class Worker implements Runnable {
                 lastAckAt = now;
             }
             long left = Math.min(sender.untilWindowEnds(now), relay.stop().remaining(now));
-            if (channel.queue().untilNext(now) == 0 || transaction.hasSettled()) {
+            if (relay.publisher().isLocal(channel.name())) {
+                // The lock keeps other nodes from calling a slow consumer too, so only an exhausted pool ends it early.
+                boolean slow = transaction.awaitsAcks() && now - lastAckAt >= POOL_CHECK_NANOS;
+                left = slow && relay.publisher().needsConnection(channel.name()) ? 0 : Math.min(left, POOL_CHECK_NANOS);
+            } else if (channel.queue().untilNext(now) == 0 || transaction.hasSettled()) {
                 left = Math.min(left, lastAckAt + ACK_GAP_NANOS - now);
             }
             if (!transaction.awaitsAcks() || left <= 0) {

@@ -372,12 +372,22 @@ class ChannelExtensionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {OwnEmitter.class, OwnParameter.class, OwnReader.class, OwnWriter.class})
+    @ValueSource(classes = {OwnEmitter.class, OwnParameter.class, OwnWriter.class})
     void anApplicationThatUsesAChannelOfTheOutboxFailsTheDeployment(Class<?> user) {
         assertThatThrownBy(() -> start(new Class<?>[] {user}, connectorWide()))
                 .satisfies(thrown -> assertThat(problem(thrown))
                         .hasMessageContaining("'orders' belongs to the outbox")
                         .hasMessageContaining(user.getName()));
+    }
+
+    @Test
+    void aConsumerMakesAChannelWithoutAConnectorLocal() {
+        start(
+                new Class<?>[] {OwnReader.class},
+                Arrays.stream(connectorWide()).skip(2).toArray(String[]::new));
+
+        ChannelExtension extension = container.getBeanManager().getExtension(ChannelExtension.class);
+        assertThat(extension.channels()).filteredOn(extension::isLocal).containsExactly("orders");
     }
 
     @Test

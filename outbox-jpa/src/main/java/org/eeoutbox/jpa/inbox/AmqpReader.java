@@ -32,4 +32,15 @@ final class AmqpReader implements HeaderReader {
     public List<Connector> connectors() {
         return List.of(new Connector("smallrye-amqp", List.of(), List.of(METADATA, CloudEventReader.METADATA)));
     }
+
+    @Override
+    public @Nullable Object contentType(Object carrier) {
+        return call(carrier, "getContentType");
+    }
+
+    /** The connector parses JSON, and rounds its decimals to doubles. */
+    @Override
+    public @Nullable Object body(Object carrier) {
+        return call(call(call(carrier, "getMessage"), "bodyAsBinary"), "getBytes");
+    }
 }

@@ -4,11 +4,13 @@ import static org.eeoutbox.jpa.inbox.Reflection.call;
 import static org.eeoutbox.jpa.inbox.Reflection.is;
 
 import java.lang.reflect.Type;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.Envelope;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,22 @@ final class Carriers {
                 .flatMap(event -> ReceivedEvent.ofCloudEvent(event.attributes()::get))
                 .or(() -> first(values.stream().filter(value -> Headers.isAuthoritative(value.getClass()))))
                 .or(() -> first(values.stream()));
+    }
+
+    /** The event for a typed consumer, whose payload never counts as headers. */
+    Envelope envelope(@Nullable Object payload) {
+        List<?> carriers = values.stream()
+                .filter(value -> !value.equals(payload) && Headers.areIn(value.getClass()))
+                .sorted(Comparator.comparingInt(Carriers::rank))
+                .toList();
+        return TransportMetadata.envelope(carriers, structured, payload);
+    }
+
+    /** SmallRye's metadata has no defined order. */
+    private static int rank(Object carrier) {
+        return Headers.transport(carrier.getClass())
+                .map(Headers.TRANSPORTS::indexOf)
+                .orElse(Integer.MAX_VALUE);
     }
 
     private static Optional<ReceivedEvent> first(Stream<?> carriers) {

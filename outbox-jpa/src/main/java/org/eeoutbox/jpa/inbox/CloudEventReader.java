@@ -24,6 +24,9 @@ final class CloudEventReader implements HeaderReader {
             case "id" -> call(carrier, "getId");
             case "source" -> call(carrier, "getSource");
             case "subject" -> call(carrier, "getSubject");
+            case "type" -> call(carrier, "getType");
+            case "time" -> call(carrier, "getTimeStamp");
+            case "datacontenttype" -> call(carrier, "getDataContentType");
             default -> call(carrier, "getExtension", name);
         };
     }

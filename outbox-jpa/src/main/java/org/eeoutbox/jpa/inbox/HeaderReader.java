@@ -14,6 +14,15 @@ interface HeaderReader {
     @Nullable
     Object header(Object carrier, String name);
 
+    default @Nullable Object contentType(Object carrier) {
+        return header(carrier, "content-type");
+    }
+
+    /** The bytes that the broker has sent, where the connector's payload may differ from them. */
+    default @Nullable Object body(Object carrier) {
+        return null;
+    }
+
     /** Prefixes of CloudEvents attributes, by priority. An application's own headers cannot use the first two. */
     default List<String> prefixes() {
         return List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");

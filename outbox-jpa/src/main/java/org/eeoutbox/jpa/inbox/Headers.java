@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.ReceivedEvent;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,9 @@ final class Headers {
 
     /** False for what merely looks like headers, and may be a message's body. */
     static boolean isAuthoritative(Class<?> type) {
-        return type == ReceivedEvent.class || transport(type).isPresent();
+        return type == ReceivedEvent.class
+                || EventMetadata.class.isAssignableFrom(type)
+                || transport(type).isPresent();
     }
 
     static Optional<HeaderReader> transport(Class<?> type) {
@@ -39,15 +42,26 @@ final class Headers {
         if (carrier instanceof ReceivedEvent event) {
             return Optional.of(event);
         }
-        HeaderReader reader = transport(carrier.getClass()).orElse(GENERIC);
-        if (reader.reads(carrier.getClass())) {
-            for (String prefix : reader.prefixes()) {
-                if (reader.header(carrier, prefix + "id") != null) {
-                    return ReceivedEvent.ofCloudEvent(name -> text(reader.header(carrier, prefix + name)));
-                }
-            }
+        if (carrier instanceof EventMetadata event) {
+            return ReceivedEvent.ofCloudEvent(name -> event.attribute(name).orElse(null));
         }
-        return Optional.empty();
+        HeaderReader reader = reader(carrier.getClass());
+        return prefix(carrier)
+                .flatMap(prefix -> ReceivedEvent.ofCloudEvent(name -> text(reader.header(carrier, prefix + name))));
+    }
+
+    static HeaderReader reader(Class<?> type) {
+        return transport(type).orElse(GENERIC);
+    }
+
+    /** What the names of the carrier's CloudEvents attributes begin with; empty if it has no id. */
+    static Optional<String> prefix(Object carrier) {
+        HeaderReader reader = reader(carrier.getClass());
+        return reader.reads(carrier.getClass())
+                ? reader.prefixes().stream()
+                        .filter(prefix -> reader.header(carrier, prefix + "id") != null)
+                        .findFirst()
+                : Optional.empty();
     }
 
     static @Nullable String text(@Nullable Object value) {

@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.CurrentDelivery;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.spi.InboxCounts.Kind;
 
@@ -48,6 +50,10 @@ public class IdempotentInterceptor {
     @AroundInvoke
     Object once(InvocationContext call) throws Exception {
         outbox.awaitStart();
+        Optional<EventMetadata> dispatched = CurrentDelivery.of(call.getMethod());
+        if (dispatched.isPresent()) {
+            return typed(call, dispatched.get());
+        }
         IdempotentMethod method = methods.computeIfAbsent(call.getMethod(), IdempotentMethod::of);
         if (method.takesMessage()) {
             return acknowledged(call, method);
@@ -61,6 +67,21 @@ public class IdempotentInterceptor {
             call.setParameters(arguments);
         }
         return result[0];
+    }
+
+    /** The dispatcher acks after the outermost interceptor has returned, so any transaction will do. */
+    private Object typed(InvocationContext call, EventMetadata metadata) throws Exception {
+        Method method = call.getMethod();
+        String consumer = IdempotentMethod.consumerOf(method);
+        ReceivedEvent event;
+        try {
+            event = Headers.read(metadata).orElseThrow(() -> IdempotentMethod.withoutId(method));
+        } catch (RuntimeException e) {
+            deliveries.add(consumer, Kind.FAILED);
+            throw e;
+        }
+        inbox.process(event, consumer, () -> requireComplete(method, call.proceed()));
+        return method.getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
     }
 
     /** Identifies the event and sets the method's arguments. A failure here counts as the consumer's. */
@@ -83,8 +104,8 @@ public class IdempotentInterceptor {
         try {
             ReceivedEvent event = prepare(call, method);
             // Of a bean's own transaction, which ends after this, nobody would know in time whether it commits.
-            ownTransaction.apart(
-                    () -> inbox.process(event, method.consumer(), () -> requireComplete(method, call.proceed())));
+            ownTransaction.apart(() ->
+                    inbox.process(event, method.consumer(), () -> requireComplete(call.getMethod(), call.proceed())));
         } catch (Throwable e) {
             // An error too: a message that hears nothing stays with the connector for ever.
             return message.reject(e);
@@ -94,11 +115,11 @@ public class IdempotentInterceptor {
         return message.acknowledge();
     }
 
-    private static void requireComplete(IdempotentMethod method, Object result) throws Exception {
+    private static void requireComplete(Method method, Object result) throws Exception {
         if (result instanceof CompletionStage<?> stage) {
             CompletableFuture<?> future = stage.toCompletableFuture();
             if (!future.isDone()) {
-                throw new OutboxConfigurationException("The @Idempotent method " + method.method()
+                throw new OutboxConfigurationException("The @Idempotent method " + method
                         + " has returned before its work was done, which its transaction does not wait for. Do the"
                         + " work on the thread that calls it.");
             }

@@ -55,6 +55,15 @@ final class IdempotentMethod {
      * @throws OutboxConfigurationException if it cannot be served
      */
     static IdempotentMethod of(Method method) {
+        IdempotentMethod checked = new IdempotentMethod(method, consumerOf(method), carrier(method));
+        checked.checkMessageParameter();
+        checked.checkReturnType();
+        checked.checkMessaging();
+        return checked;
+    }
+
+    /** The checked name of the method's consumer. That is all the inbox needs of a typed consumer. */
+    static String consumerOf(Method method) {
         Idempotent marker = Optional.ofNullable(method.getAnnotation(Idempotent.class))
                 .orElseGet(() -> method.getDeclaringClass().getAnnotation(Idempotent.class));
         if (marker == null) {
@@ -62,11 +71,7 @@ final class IdempotentMethod {
         }
         checkInterception(method);
         checkConsumer(method, marker.value());
-        IdempotentMethod checked = new IdempotentMethod(method, marker.value(), carrier(method));
-        checked.checkMessageParameter();
-        checked.checkReturnType();
-        checked.checkMessaging();
-        return checked;
+        return marker.value();
     }
 
     /** What no subclass can override is called past all interceptors. */
@@ -106,7 +111,7 @@ final class IdempotentMethod {
         }
         throw problem(
                 method,
-                "has no parameter from which the event's id can be got. Add one: a Message, a Kafka ConsumerRecord, the"
+                "has no parameter from which the event's id can be got. Add one: EventMetadata, a Message, a Kafka ConsumerRecord, the"
                         + " metadata of the connector, or the id itself as a String or UUID marked with @EventId");
     }
 
@@ -265,6 +270,10 @@ final class IdempotentMethod {
     }
 
     private OutboxMessageException withoutId() {
+        return withoutId(method);
+    }
+
+    static OutboxMessageException withoutId(Method method) {
         return new OutboxMessageException(
                 "An event came without an id to "
                         + method.getDeclaringClass().getName() + "." + method.getName()

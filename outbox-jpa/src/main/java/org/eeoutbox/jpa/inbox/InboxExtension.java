@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -9,6 +10,7 @@ import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.interceptor.Interceptor;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Dispatched;
 import org.eeoutbox.spi.ApplicationLoader;
 
 /** Finds the consumers of an application and checks their methods. What is wrong fails the deployment. */
@@ -36,13 +39,18 @@ public class InboxExtension implements Extension {
 
     private final Map<Method, IdempotentMethod> methods = new LinkedHashMap<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
+    private final Map<Method, Set<Annotation>> annotations = new LinkedHashMap<>();
+    private final Set<String> typedConsumers = new TreeSet<>();
     private Config config;
     private volatile boolean customized;
 
     /** For the container. */
     public InboxExtension() {}
 
-    void collect(@Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<?> type) {
+    /** After the relay's extension, whose stand-in for {@code @Incoming} later reveals the typed consumers. */
+    void collect(
+            @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) @WithAnnotations(Idempotent.class)
+                    ProcessAnnotatedType<?> type) {
         AnnotatedType<?> annotated = type.getAnnotatedType();
         if (annotated.isAnnotationPresent(Interceptor.class)) {
             return;
@@ -51,8 +59,8 @@ public class InboxExtension implements Extension {
             Method method = each.getJavaMember();
             boolean marked = each.isAnnotationPresent(Idempotent.class)
                     || method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method);
-            if (marked && !methods.containsKey(method)) {
-                attempt(() -> methods.put(method, IdempotentMethod.of(method)));
+            if (marked) {
+                annotations.put(method, each.getAnnotations());
             }
         }
     }
@@ -75,6 +83,13 @@ public class InboxExtension implements Extension {
 
     void check(@Observes AfterBeanDiscovery discovery) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(InboxExtension.class));
+        for (Method method : annotations.keySet()) {
+            if (annotations.get(method).stream().anyMatch(each -> each.annotationType() == Dispatched.class)) {
+                attempt(() -> typedConsumers.add(IdempotentMethod.consumerOf(method)));
+            } else {
+                attempt(() -> methods.put(method, IdempotentMethod.of(method)));
+            }
+        }
         attempt(this::checkConsumers);
         for (IdempotentMethod method : methods.values()) {
             for (String channel : method.channels()) {
@@ -133,7 +148,7 @@ public class InboxExtension implements Extension {
      * @return sorted
      */
     Collection<String> consumers() {
-        Set<String> consumers = new TreeSet<>();
+        Set<String> consumers = new TreeSet<>(typedConsumers);
         methods.values().forEach(method -> consumers.add(method.consumer()));
         return consumers;
     }

@@ -16,6 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.spi.EventClasses;
 
 /**
@@ -54,6 +55,10 @@ record IncomingMessage(Message<?> message) {
             wrapped(application).ifPresent(parts::add);
         }
         return new Carriers(parts.stream());
+    }
+
+    Envelope envelope(ClassLoader application) {
+        return carriers(application).envelope(message.getPayload());
     }
 
     /** The specification's own message has none. */

@@ -75,6 +75,28 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
+    /** Advances the order check past an event that the consumer does not take. Its id is not stored, so it can be replayed. */
+    void skip(ReceivedEvent event, String consumer) {
+        if (event.position().isEmpty() || settings.order(consumer) == OrderPolicy.IGNORE) {
+            return;
+        }
+        Position position = event.position().get();
+        ownTransaction.call(() -> {
+            if (Arrival.ofNew(position, table(consumer).advance(position, position.sequence())) == Arrival.GAP) {
+                deliveries.arrived(event, consumer, Arrival.GAP);
+                enforceOrder(event, consumer, Arrival.GAP);
+            }
+            return null;
+        });
+    }
+
+    private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival) {
+        if (arrival.isOutOfOrder() && settings.order(consumer) == OrderPolicy.REJECT) {
+            deliveries.add(consumer, Kind.REJECTED);
+            throw new OutboxOrderException(deliveries.rejection(event, consumer, arrival));
+        }
+    }
+
     private record Delivery<E extends Exception>(ReceivedEvent event, String consumer, Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
@@ -99,7 +121,7 @@ public class TransactionalInbox implements Inbox {
                     .position()
                     .filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE)
                     .ifPresent(position -> ownTransaction.call(() -> {
-                        what.accept(table(delivery), position);
+                        what.accept(table(delivery.consumer()), position);
                         return null;
                     }));
         } catch (RuntimeException e) {
@@ -107,8 +129,8 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private InboxTable table(Delivery<?> delivery) {
-        return new InboxTable(TransactionSql.early(em), schema, delivery.consumer());
+    private InboxTable table(String consumer) {
+        return new InboxTable(TransactionSql.early(em), schema, consumer);
     }
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */
@@ -119,10 +141,7 @@ public class TransactionalInbox implements Inbox {
             if (arrival.isDuplicate()) {
                 return Outcome.DUPLICATE;
             }
-            if (arrival.isOutOfOrder() && settings.order(delivery.consumer()) == OrderPolicy.REJECT) {
-                deliveries.add(delivery.consumer(), Kind.REJECTED);
-                throw new OutboxOrderException(deliveries.rejection(delivery.event(), delivery.consumer(), arrival));
-            }
+            enforceOrder(delivery.event(), delivery.consumer(), arrival);
             delivery.work().run();
             if (registry.getRollbackOnly()) {
                 throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
@@ -143,7 +162,7 @@ public class TransactionalInbox implements Inbox {
         ReceivedEvent event = delivery.event();
         try {
             return InboxKeys.receive(
-                    table(delivery),
+                    table(delivery.consumer()),
                     event,
                     event.position().filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE));
         } catch (PersistenceException e) {

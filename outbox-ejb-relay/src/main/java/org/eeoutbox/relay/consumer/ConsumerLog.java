@@ -1,0 +1,69 @@
+package org.eeoutbox.relay.consumer;
+
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.Locale;
+import org.eeoutbox.internal.LogLimiter;
+import org.jspecify.annotations.Nullable;
+
+/** The log messages of typed consumers and local delivery. */
+public enum ConsumerLog {
+    ROUTE(320, Level.INFO, "The consumers of channel '%s' receive their events %s."),
+    NO_SOURCE(
+            321,
+            Level.WARNING,
+            "The consumers of channel '%s' receive nothing on this server: the channel has no connector, and local delivery needs 'outbox.relay=polling'."),
+    UNKNOWN_TYPE(322, Level.INFO, "Skipped event %s on channel '%s': no consumer takes its type, '%s'."),
+    FAILED(323, Level.WARNING, "The consumer %s failed on event %s of channel '%s'."),
+    EXHAUSTED(324, Level.ERROR, "An event on channel '%s' has failed %s times and %s."),
+    CONNECTOR_FAILED(325, Level.ERROR, "The connector of channel '%s' %s."),
+    POOL_EXHAUSTED(
+            326,
+            Level.WARNING,
+            "Local delivery on channel '%s' is waiting for a database connection. The pool needs two for each of 'outbox.relay.workers'."),
+    ONLY_CONSUMED(
+            327,
+            Level.INFO,
+            "Channel '%s' is not relayed, since the application only consumes its events. If it fires them too, name the channel in 'outbox.channels'."),
+    RETRYING(328, Level.WARNING, "Retrying an event on channel '%s': %s");
+
+    private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
+    private static final int MAX_TEXT = 500;
+
+    private final int id;
+    private final Level level;
+    private final String format;
+
+    ConsumerLog(int id, Level level, String format) {
+        this.id = id;
+        this.level = level;
+        this.format = format;
+    }
+
+    /** Logs this message. */
+    public void log(@Nullable Throwable cause, Object... parts) {
+        LOGGER.log(level, text(parts), cause);
+    }
+
+    /** Logs this message at most once a minute for each kind. */
+    public void limited(LogLimiter limiter, String kind, @Nullable Throwable cause, Object... parts) {
+        String suppressed = limiter.admit(id + kind);
+        if (suppressed != null) {
+            LOGGER.log(level, text(parts) + suppressed, cause);
+        }
+    }
+
+    private String text(Object... parts) {
+        return "OUTBOX-" + id + " "
+                + String.format(
+                        Locale.ROOT,
+                        format,
+                        Arrays.stream(parts).map(ConsumerLog::printable).toArray());
+    }
+
+    /** Ids and types come from other producers, and must not forge or flood log lines. */
+    static String printable(Object value) {
+        String text = value.toString();
+        return text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+    }
+}

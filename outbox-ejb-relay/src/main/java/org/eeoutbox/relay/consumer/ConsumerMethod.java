@@ -1,0 +1,150 @@
+package org.eeoutbox.relay.consumer;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventId;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.ReceivedEvent;
+import org.jspecify.annotations.Nullable;
+
+/** An {@code @Incoming} method of a bean class, and what its signature says. */
+record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming) {
+
+    private static final String MESSAGE = "org.eclipse.microprofile.reactive.messaging.Message";
+    private static final Pattern OF_CONNECTOR = Pattern.compile(
+            "(io\\.(smallrye|vertx)|org\\.apache\\.(kafka|qpid)|org\\.reactivestreams|org\\.eclipse\\.microprofile|jakarta\\.jms|java\\.util\\.concurrent)\\..*");
+
+    /** The accessors through which the inbox finds an event's id in a payload. */
+    private static final Pattern HEADER_ACCESSOR =
+            Pattern.compile("(headers|getHeaders|getProperties)/0|(getValue|getStringProperty)/1");
+
+    String name() {
+        return beanClass.getName() + "." + method.getName();
+    }
+
+    Optional<String> idempotentName() {
+        return Optional.ofNullable(method.getAnnotation(Idempotent.class))
+                .or(() -> Optional.ofNullable(method.getDeclaringClass().getAnnotation(Idempotent.class)))
+                .map(Idempotent::value);
+    }
+
+    Parameter payload() {
+        return payloads().get(0);
+    }
+
+    private List<Parameter> payloads() {
+        return Arrays.stream(method.getParameters())
+                .filter(each -> each.getType() != EventMetadata.class)
+                .toList();
+    }
+
+    boolean takesMessage() {
+        return payload().getType().getName().equals(MESSAGE);
+    }
+
+    /** A {@code Message} that declares no payload type gets bytes. */
+    Type payloadType() {
+        Type type = payload().getParameterizedType();
+        if (takesMessage()) {
+            type = type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : byte[].class;
+        }
+        if (type instanceof WildcardType wildcard) {
+            Type bound = wildcard.getUpperBounds()[0];
+            type = bound.equals(Object.class) ? byte[].class : bound;
+        }
+        return resolve(type, beanClass);
+    }
+
+    /** Replaces a type variable of a superclass with the argument that its subclass gives it. */
+    private Type resolve(Type type, @Nullable Class<?> subclass) {
+        if (subclass == null || !(type instanceof TypeVariable)) {
+            return type;
+        }
+        if (subclass.getGenericSuperclass() instanceof ParameterizedType parent) {
+            int index = List.<Type>of(raw(parent).getTypeParameters()).indexOf(type);
+            if (index >= 0) {
+                return resolve(parent.getActualTypeArguments()[index], beanClass);
+            }
+        }
+        return resolve(type, subclass.getSuperclass());
+    }
+
+    static Class<?> raw(Type type) {
+        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+        return raw instanceof Class<?> plain ? plain : Object.class;
+    }
+
+    /** Whether Reactive Messaging could not serve the method, whatever its connector delivers. */
+    boolean needsDispatcher() {
+        if (payloads().size() < method.getParameterCount()) {
+            return true;
+        }
+        return payloads().size() == 1
+                && (payload().isAnnotationPresent(ConsumedEvent.class)
+                        || raw(payloadType()).isAnnotationPresent(ConsumedEvent.class)
+                        || (idempotentName().isPresent() && unsupported().isEmpty() && !mayCarryId()));
+    }
+
+    private boolean mayCarryId() {
+        Class<?> type = payload().getType();
+        return takesMessage()
+                || Map.class.isAssignableFrom(type)
+                || Arrays.stream(type.getMethods())
+                        .anyMatch(each -> HEADER_ACCESSOR
+                                .matcher(each.getName() + "/" + each.getParameterCount())
+                                .matches());
+    }
+
+    boolean takesApplicationClass() {
+        return unsupported().isEmpty() && !raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
+    }
+
+    /** Why the dispatcher cannot call the method, and the fix. */
+    Optional<String> unsupported() {
+        if (payloads().size() != 1
+                || OF_CONNECTOR.matcher(raw(payloadType()).getName()).matches()
+                || payload().isAnnotationPresent(EventId.class)
+                || payload().getType() == ReceivedEvent.class) {
+            return Optional.of(
+                    "has unsupported parameters. Take the event's class, String, byte[] or a Message of one, and optionally EventMetadata");
+        }
+        if (has("Outgoing") || has("Outgoings")) {
+            return Optional.of("is @Outgoing. Fire an @Outboxed event instead");
+        }
+        if (method.getReturnType() != void.class && !CompletionStage.class.isAssignableFrom(method.getReturnType())) {
+            return Optional.of(
+                    "returns " + method.getReturnType().getSimpleName() + ". Return void or a CompletionStage");
+        }
+        if (has("Asynchronous")) {
+            return Optional.of("is @Asynchronous, so its events could be acked before they are processed. Remove that");
+        }
+        int hidden = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC);
+        return hidden == 0 ? Optional.empty() : Optional.of("is " + Modifier.toString(hidden) + ". Remove that");
+    }
+
+    private boolean has(String annotation) {
+        return Stream.of(method.getAnnotations(), method.getDeclaringClass().getAnnotations())
+                .flatMap(Arrays::stream)
+                .anyMatch(each -> each.annotationType().getSimpleName().equals(annotation));
+    }
+
+    OutboxConfigurationException problem(String what) {
+        return new OutboxConfigurationException("The consumer " + name() + " of channel '"
+                + String.join("', '", incoming.channels()) + "' " + what + ".");
+    }
+}

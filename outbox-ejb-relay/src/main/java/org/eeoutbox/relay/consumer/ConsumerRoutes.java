@@ -1,0 +1,207 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ChannelProperties;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.MessagingDefaults;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.broker.ConsumerBinding;
+
+/** Decides where each channel's consumers get their events from. Channels without a route stay Reactive Messaging's. */
+public final class ConsumerRoutes {
+
+    private static final String LOOPBACK = "-loopback";
+    private static final Function<String, Map<String, Object>> NO_MAPS = identifier -> Map.of();
+
+    private enum Route {
+        LOCAL,
+        LOOPBACK,
+        CONNECTOR
+    }
+
+    private final ConsumerDiscovery discovery;
+    private final Config config;
+    private final Map<String, Route> routes = new TreeMap<>();
+    private final List<ConsumerBinding> bindings =
+            ServiceLoader.load(ConsumerBinding.class, ApplicationLoader.of(ConsumerRoutes.class)).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
+
+    /** Starts without routes. */
+    public ConsumerRoutes(ConsumerDiscovery discovery, Config config) {
+        this.discovery = discovery;
+        this.config = config;
+    }
+
+    /** Chooses the routes and takes their methods over, after type discovery. Throws for a consumer that cannot work. */
+    public void plan(Set<String> outboxChannels) {
+        for (String channel : discovery.channels()) {
+            route(channel, outboxChannels.contains(channel)).ifPresent(route -> routes.put(channel, route));
+        }
+        discovery.takeOver(routes.keySet(), config);
+        subscriptions().keySet().forEach(this::checkSubscription);
+    }
+
+    private Optional<Route> route(String channel, boolean ofOutbox) {
+        ChannelProperties incoming = incoming(channel);
+        if (ofOutbox && hasConnector(outgoing(channel))) {
+            if (!incoming.keys().isEmpty()) {
+                throw problem(
+                        channel,
+                        "has the key '" + incoming.keys().get(0) + "', but that channel is outgoing. Write '"
+                                + MessagingKeys.incoming(channel + LOOPBACK) + "*' instead");
+            }
+            return Optional.of(Route.LOOPBACK);
+        }
+        if (hasConnector(incoming)) {
+            boolean raw = binding(incoming)
+                    .filter(each -> each.deliversRawPayloads(settings(channel, incoming, NO_MAPS)))
+                    .isPresent();
+            return discovery.isTyped(channel, raw) ? Optional.of(Route.CONNECTOR) : Optional.empty();
+        }
+        if (!ofOutbox && discovery.isTyped(channel, false)) {
+            throw problem(
+                    channel,
+                    "would receive nothing: no @Outboxed event names that channel, and '" + incoming.prefix()
+                            + "connector' is not set");
+        }
+        return ofOutbox ? Optional.of(Route.LOCAL) : Optional.empty();
+    }
+
+    private void checkSubscription(String channel) {
+        ChannelProperties source = source(channel, NO_MAPS);
+        if (!hasConnector(source)) {
+            throw problem(
+                    channel,
+                    "would receive nothing, since the events go to a broker. Configure the channel '" + source.prefix()
+                            + "*' to read them from there");
+        }
+        if (source.value("batch").filter("true"::equalsIgnoreCase).isPresent()) {
+            throw problem(channel, "handles one event per call. Set '" + source.prefix() + "batch' to false");
+        }
+        onFailure(channel);
+    }
+
+    /** Whether the relay delivers the channel in process. */
+    public boolean isLocal(String channel) {
+        return routes.get(channel) == Route.LOCAL;
+    }
+
+    /** The name of the enabled incoming channel that feeds each channel's consumers. */
+    public Map<String, String> subscriptions() {
+        Map<String, String> subscriptions = new TreeMap<>();
+        for (String channel : routes.keySet()) {
+            if (!isLocal(channel)
+                    && source(channel, NO_MAPS)
+                            .value("enabled")
+                            .map(config.getConverter(Boolean.class).orElseThrow()::convert)
+                            .orElse(true)) {
+                subscriptions.put(channel, sourceName(channel));
+            }
+        }
+        return subscriptions;
+    }
+
+    /** The channels that an application has only because it shares its producer's {@code @Outboxed} classes. */
+    public Set<String> onlyConsumed() {
+        Set<String> fed = new TreeSet<>(routes.keySet());
+        fed.removeIf(channel -> routes.get(channel) != Route.CONNECTOR);
+        Set<String> found = discovery.onlyConsumed(fed, config);
+        found.removeIf(channel -> isLocal(channel) || hasConnector(outgoing(channel)));
+        return found;
+    }
+
+    /** What follows the last attempt of an event from a broker. */
+    public FailurePolicy.Action onFailure(String channel) {
+        boolean hasStrategy = source(channel, NO_MAPS).value("failure-strategy").isPresent();
+        return new ConfigReader(config)
+                .choice(
+                        FailurePolicy.key(channel),
+                        hasStrategy ? FailurePolicy.Action.NACK : FailurePolicy.Action.RETRY,
+                        "'retry', 'nack' or 'skip'");
+    }
+
+    /** Supplies the incoming channels' defaults and logs the routes, once configuration maps can be read. */
+    public void configure(MessagingDefaults defaults, Function<String, Map<String, Object>> maps, boolean relaying) {
+        for (String channel : discovery.channels()) {
+            if (isLocal(channel)) {
+                (relaying ? ConsumerLog.ROUTE : ConsumerLog.NO_SOURCE).log(null, channel, "by local delivery");
+            } else if (routes.containsKey(channel)) {
+                ChannelProperties source = source(channel, maps);
+                defaults.put(source);
+                String from = "from '" + source.prefix() + "*'"
+                        + source.value("group.id")
+                                .map(group -> ", in the group '" + group + "'")
+                                .orElse("");
+                ConsumerLog.ROUTE.log(
+                        null, channel, subscriptions().containsKey(channel) ? from : from + ", which is disabled");
+            } else if (hasConnector(incoming(channel))
+                    && discovery.methodsOf(channel).stream()
+                            .anyMatch(each -> each.idempotentName().isPresent())) {
+                // No defaults, but profiles and environment variables then work as on the outbox's own channels.
+                defaults.put(incoming(channel));
+            }
+        }
+    }
+
+    private String sourceName(String channel) {
+        return routes.get(channel) == Route.LOOPBACK ? channel + LOOPBACK : channel;
+    }
+
+    private ChannelProperties source(String channel, Function<String, Map<String, Object>> maps) {
+        String name = sourceName(channel);
+        ChannelProperties outgoing = outgoing(channel);
+        Map<String, String> inherited = binding(outgoing)
+                .flatMap(each -> each.loopback(settings(channel, outgoing, maps)))
+                .orElse(Map.of());
+        ChannelProperties given = new ChannelProperties(config, MessagingKeys.incoming(name), Map.of(), inherited);
+        Map<String, String> defaults = binding(given)
+                .map(each -> each.defaults(settings(name, given, maps), discovery.group(channel)))
+                .orElse(Map.of());
+        return new ChannelProperties(config, given.prefix(), defaults, inherited);
+    }
+
+    private static ConsumerBinding.Settings settings(
+            String name, ChannelProperties channel, Function<String, Map<String, Object>> maps) {
+        Map<String, String> attributes = new HashMap<>();
+        for (String key : channel.keys()) {
+            String attribute = key.substring(channel.prefix().length());
+            channel.value(attribute).ifPresent(value -> attributes.put(attribute, value));
+        }
+        return new ConsumerBinding.Settings(name, channel.value("connector").orElseThrow(), attributes, maps);
+    }
+
+    private Optional<ConsumerBinding> binding(ChannelProperties channel) {
+        return channel.value("connector")
+                .flatMap(connector -> bindings.stream()
+                        .filter(each -> each.supports(connector))
+                        .findFirst());
+    }
+
+    private ChannelProperties incoming(String name) {
+        return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of());
+    }
+
+    private ChannelProperties outgoing(String name) {
+        return new ChannelProperties(config, MessagingKeys.channel(name), Map.of());
+    }
+
+    private static boolean hasConnector(ChannelProperties channel) {
+        return channel.value("connector").isPresent();
+    }
+
+    private OutboxConfigurationException problem(String channel, String what) {
+        return discovery.methodsOf(channel).get(0).problem(what);
+    }
+}

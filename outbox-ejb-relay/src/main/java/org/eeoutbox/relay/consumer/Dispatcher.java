@@ -1,0 +1,177 @@
+package org.eeoutbox.relay.consumer;
+
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadProtector;
+import org.eeoutbox.spi.Upcaster;
+import org.jspecify.annotations.Nullable;
+
+/** Hands events to the consumers of their channel, wherever they come from. Thread-safe. */
+public final class Dispatcher {
+
+    private final Map<String, List<ConsumerBean>> consumers;
+    private final Map<String, UnknownTypes> unknownTypes = new HashMap<>();
+    private final Instance<RequestContextController> requests;
+    private final BeanManager beanManager;
+    private final ConsumerSupport support;
+    private final PayloadDecoder decoder;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    private enum UnknownTypes {
+        SKIP,
+        FAIL
+    }
+
+    Dispatcher(Map<String, List<ConsumerBean>> consumers, Instance<Object> beans, Config config) {
+        if (beans.select(ConsumerSupport.class).isUnsatisfied()) {
+            throw new OutboxConfigurationException("Typed consumers need outbox-jpa. Add it to the application.");
+        }
+        this.consumers = consumers;
+        this.requests = beans.select(RequestContextController.class);
+        this.beanManager = beans.select(BeanManager.class).get();
+        this.support = beans.select(ConsumerSupport.class).get();
+        Instance<PayloadDeserializer> custom = beans.select(PayloadDeserializer.class);
+        this.decoder = new PayloadDecoder(
+                Stream.concat(beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
+                        .toList(),
+                beans.select(Upcaster.class),
+                custom.isUnsatisfied() ? support::fromJson : custom.get());
+        for (String channel : consumers.keySet()) {
+            unknownTypes.put(
+                    channel,
+                    new ConfigReader(config).choice(unknownTypesKey(channel), UnknownTypes.SKIP, "'skip' or 'fail'"));
+        }
+    }
+
+    private static String unknownTypesKey(String channel) {
+        return "outbox.consumer." + channel + ".unknown-types";
+    }
+
+    /** The channels that have consumers, as {@code @Incoming} names them. */
+    public Set<String> channels() {
+        return Set.copyOf(consumers.keySet());
+    }
+
+    /** Decrypts and deserializes a payload, without upcasting. A tombstone gives null. */
+    public <T> @Nullable T decode(Envelope event, Class<T> type) {
+        return type.cast(decoder.decode(event, type, 0));
+    }
+
+    /** Reads a connector's {@code Message}, and {@linkplain #dispatch dispatches} it. Neither acks nor nacks it. */
+    public void dispatchMessage(String channel, Object message) throws Exception {
+        dispatch(channel, prepare(idempotentNames(channel), () -> support.read(message)));
+    }
+
+    /**
+     * Calls each consumer that takes the event, once and on this thread, also if an earlier one has thrown.
+     *
+     * @throws Exception what the first failing consumer has thrown
+     */
+    public void dispatch(String channel, Envelope event) throws Exception {
+        Set<String> uninterested = idempotentNames(channel);
+        Map<ConsumerBean, EventSelector.Choice> selected =
+                prepare(uninterested, () -> select(channel, event.metadata()));
+        Exception failure = null;
+        for (var each : selected.entrySet()) {
+            ConsumerMethod consumer = each.getKey().consumer();
+            consumer.idempotentName().ifPresent(uninterested::remove);
+            try {
+                deliver(each.getKey(), each.getValue(), event);
+            } catch (Exception e) {
+                ConsumerLog.FAILED.limited(
+                        limiter,
+                        consumer.name(),
+                        e,
+                        consumer.name(),
+                        event.metadata().attribute("id").orElse("without id"),
+                        channel);
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        uninterested.forEach(name -> support.skip(event.metadata(), name));
+    }
+
+    /** Shows a channel's consumers as failing in the metrics. */
+    public void reportFailure(String channel) {
+        idempotentNames(channel).forEach(support::failed);
+    }
+
+    private Map<ConsumerBean, EventSelector.Choice> select(String channel, EventMetadata event) {
+        Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
+        consumersOf(channel)
+                .forEach(each -> each.selector().select(event).ifPresent(choice -> selected.put(each, choice)));
+        if (selected.isEmpty()) {
+            if (unknownTypes.get(channel) == UnknownTypes.FAIL) {
+                throw new OutboxMessageException("No consumer of channel '" + channel + "' takes events of type '"
+                        + ConsumerLog.printable(event.type()) + "'. Add one, or set '" + unknownTypesKey(channel)
+                        + "' to 'skip'.");
+            }
+            ConsumerLog.UNKNOWN_TYPE.limited(limiter, channel, null, event.id(), channel, event.type());
+        }
+        return selected;
+    }
+
+    private void deliver(ConsumerBean target, EventSelector.Choice choice, Envelope event) throws Exception {
+        RequestContextController request = requests.get();
+        request.activate();
+        try {
+            Optional<Object> payload = prepare(
+                    target.consumer().idempotentName().stream().toList(),
+                    () -> Optional.ofNullable(decoder.decode(event, choice.javaType(), choice.version())));
+            target.call(beanManager, payload.orElse(null), event.metadata());
+        } finally {
+            request.deactivate();
+            requests.destroy(request);
+        }
+    }
+
+    /** Counts a failure that the inbox does not see, because it comes before the call. */
+    private <T> T prepare(Collection<String> names, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (RuntimeException e) {
+            names.forEach(support::failed);
+            throw e;
+        }
+    }
+
+    private Set<String> idempotentNames(String channel) {
+        return consumersOf(channel).stream()
+                .flatMap(each -> each.consumer().idempotentName().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private List<ConsumerBean> consumersOf(String channel) {
+        List<ConsumerBean> found = consumers.get(channel);
+        if (found == null) {
+            throw new OutboxConfigurationException(
+                    "The channel '" + channel + "' has no typed consumer; these have: " + consumers.keySet() + ".");
+        }
+        return found;
+    }
+}

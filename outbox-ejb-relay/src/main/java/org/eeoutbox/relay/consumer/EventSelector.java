@@ -1,0 +1,123 @@
+package org.eeoutbox.relay.consumer;
+
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.MappedEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that a consumer takes, and the class for each. All classes are found at deployment, from the parameter's
+ * type; a message can only choose among them.
+ */
+public record EventSelector(List<Choice> choices) {
+
+    /** A null type or subtype matches any; version 0 reads every version as it is. */
+    public record Choice(@Nullable String type, @Nullable String subtype, int version, Type javaType) {
+
+        boolean matches(EventMetadata event) {
+            return (type == null || type.equals(event.type()))
+                    && (subtype == null
+                            || event.header(Outboxed.SUBTYPE_HEADER)
+                                    .filter(subtype::equals)
+                                    .isPresent());
+        }
+
+        boolean overlaps(Choice other) {
+            return (type == null || other.type == null || type.equals(other.type))
+                    && (subtype == null || other.subtype == null || subtype.equals(other.subtype));
+        }
+    }
+
+    /** The events that a class stands for; none if neither it nor a permitted subtype is marked. */
+    public static EventSelector of(Class<?> type, Config config) {
+        return new EventSelector(choices(type, Set.of(), config));
+    }
+
+    static EventSelector of(ConsumerMethod consumer, Set<Class<?>> eventClasses, Config config) {
+        Type declared = consumer.payloadType();
+        ConsumedEvent explicit = consumer.payload().getAnnotation(ConsumedEvent.class);
+        List<Choice> choices = explicit == null
+                ? choices(declared, eventClasses, config)
+                : List.of(new Choice(explicit.type(), null, explicit.version(), declared));
+        if (choices.stream().anyMatch(choice -> choice.version < 0 || (choice.type != null && choice.type.isBlank()))) {
+            throw consumer.problem("takes events with a blank type or a negative version. Correct the annotation");
+        }
+        return new EventSelector(choices.isEmpty() ? List.of(new Choice(null, null, 0, declared)) : choices);
+    }
+
+    private static List<Choice> choices(Type declared, Set<Class<?>> eventClasses, Config config) {
+        Class<?> root = ConsumerMethod.raw(declared);
+        return Stream.concat(Stream.of(root), eventClasses.stream().filter(root::isAssignableFrom))
+                .flatMap(EventSelector::withPermitted)
+                .distinct()
+                .flatMap(each -> choice(each == root ? declared : each, config).stream())
+                .sorted(Comparator.comparing((Choice choice) -> choice.subtype == null)
+                        .thenComparing(Choice::version, Comparator.reverseOrder()))
+                .toList();
+    }
+
+    private static Stream<Class<?>> withPermitted(Class<?> type) {
+        Class<?>[] permitted = type.isSealed() && !type.isEnum() ? type.getPermittedSubclasses() : new Class<?>[0];
+        return Stream.concat(Stream.of(type), Arrays.stream(permitted).flatMap(EventSelector::withPermitted));
+    }
+
+    /** As in capture, the nearest marked supertype names the event, and a class wins over an interface. */
+    private static Optional<Choice> choice(Type javaType, Config config) {
+        Class<?> actual = ConsumerMethod.raw(javaType);
+        List<Class<?>> marked = EventClasses.hierarchy(actual).stream()
+                .filter(each -> declaredBy(each, config).isPresent())
+                .toList();
+        return marked.stream()
+                .filter(each -> marked.stream().noneMatch(other -> other != each && each.isAssignableFrom(other)))
+                .min(Comparator.comparing(Class::isInterface))
+                .flatMap(nearest -> declaredBy(nearest, config)
+                        .map(found -> new Choice(
+                                found.type,
+                                nearest == actual ? null : subtypeName(nearest, actual),
+                                found.version,
+                                javaType)));
+    }
+
+    private static Optional<Choice> declaredBy(Class<?> type, Config config) {
+        ConsumedEvent consumed = type.getAnnotation(ConsumedEvent.class);
+        if (consumed != null) {
+            return Optional.of(new Choice(consumed.type(), null, consumed.version(), type));
+        }
+        Outboxed outboxed = type.getAnnotation(Outboxed.class);
+        if (outboxed != null) {
+            return Optional.of(new Choice(outboxed.type(), null, outboxed.version(), type));
+        }
+        ConfigReader reader = new ConfigReader(config);
+        String mapping = MappedEvent.PREFIX + '"' + type.getName() + "\".";
+        return reader.text(mapping + "type")
+                .map(name -> new Choice(name, null, reader.number(mapping + "version", 1, 1, Integer.MAX_VALUE), type));
+    }
+
+    /** The value of {@link Outboxed#SUBTYPE_HEADER}. */
+    private static String subtypeName(Class<?> marked, Class<?> subtype) {
+        return subtype.getName()
+                .replaceFirst("^" + Pattern.quote(marked.getPackageName() + "."), "")
+                .replace('$', '.');
+    }
+
+    /** Empty if the event is not one of these. */
+    public Optional<Choice> select(EventMetadata event) {
+        return choices.stream().filter(choice -> choice.matches(event)).findFirst();
+    }
+
+    boolean overlaps(EventSelector other) {
+        return choices.stream().anyMatch(choice -> other.choices.stream().anyMatch(choice::overlaps));
+    }
+}

@@ -1,0 +1,69 @@
+package org.eeoutbox.relay.consumer;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.Dispatched;
+
+/**
+ * Stands in for a method's {@code @Incoming}, and turns into {@link Dispatched} once the outbox takes the method over.
+ *
+ * <p>CDI lets an extension remove an annotation only while that one class is being discovered. Whether a channel is the
+ * outbox's is known only after all classes, and Reactive Messaging looks for its methods later still. Weld asks an
+ * annotation for its type at every lookup; {@link ConsumerDiscovery#bean} verifies that the switch has worked.
+ */
+final class IncomingSwitch implements InvocationHandler {
+
+    private final Annotation incoming;
+    private volatile boolean dispatched;
+
+    IncomingSwitch(Annotation incoming) {
+        this.incoming = incoming;
+    }
+
+    /** By name: a server may lack Reactive Messaging, and Open Liberty hides the container of repeated annotations. */
+    static boolean isIncoming(Annotation annotation) {
+        String name = annotation.annotationType().getName();
+        return name.equals("org.eclipse.microprofile.reactive.messaging.Incoming")
+                || name.equals("io.smallrye.reactive.messaging.annotations.Incomings");
+    }
+
+    Annotation annotation() {
+        Class<?>[] types = {incoming.annotationType(), Dispatched.class};
+        return (Annotation) Proxy.newProxyInstance(IncomingSwitch.class.getClassLoader(), types, this);
+    }
+
+    List<String> channels() {
+        return channels(incoming).distinct().toList();
+    }
+
+    private static Stream<String> channels(Annotation annotation) {
+        try {
+            Object value = annotation.annotationType().getMethod("value").invoke(annotation);
+            return value instanceof Annotation[] repeated
+                    ? Arrays.stream(repeated).flatMap(each -> channels(each))
+                    : Stream.of((String) value);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot read " + annotation, e);
+        }
+    }
+
+    void takeOver() {
+        dispatched = true;
+    }
+
+    /** Equality is identity, because Weld shares equal sets of annotations between methods. */
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+        return switch (method.getName()) {
+            case "annotationType" -> dispatched ? Dispatched.class : incoming.annotationType();
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            default -> method.invoke(incoming, arguments);
+        };
+    }
+}

@@ -1,0 +1,122 @@
+package org.eeoutbox.relay.consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.ByteArrayInputStream;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadProtector;
+import org.eeoutbox.spi.Upcaster;
+import org.jspecify.annotations.Nullable;
+
+/** Decrypts, upcasts and deserializes payloads. Thread-safe. */
+final class PayloadDecoder {
+
+    private record Step(String type, int fromVersion) {}
+
+    private final List<PayloadProtector> protectors;
+    private final Map<Step, Upcaster> upcasters = new HashMap<>();
+    private final PayloadDeserializer deserializer;
+
+    PayloadDecoder(List<PayloadProtector> protectors, Iterable<Upcaster> upcasters, PayloadDeserializer deserializer) {
+        this.protectors = protectors;
+        this.deserializer = deserializer;
+        for (Upcaster each : upcasters) {
+            if (this.upcasters.put(new Step(each.type(), each.fromVersion()), each) != null) {
+                throw new OutboxConfigurationException("Two Upcaster beans read version " + each.fromVersion() + " of '"
+                        + each.type() + "'. Remove one.");
+            }
+        }
+    }
+
+    /** Version 0 reads the payload as it is. A tombstone gives null. */
+    @Nullable
+    Object decode(Envelope event, Type type, int version) {
+        Object payload = event.payload();
+        if (!(payload instanceof byte[] received)) {
+            if (payload == null || ConsumerMethod.raw(type).isInstance(payload)) {
+                return payload;
+            }
+            throw new OutboxPayloadException(
+                    "The connector delivered a " + payload.getClass().getName() + ", and the consumer takes "
+                            + type.getTypeName() + ". Let the channel deliver bytes.");
+        }
+        byte[] bytes = upcast(decrypt(received, event.metadata()), event.metadata(), version);
+        if (type.equals(byte[].class)) {
+            return bytes.clone();
+        }
+        return type.equals(String.class)
+                ? new String(bytes, UTF_8)
+                : parse(type, () -> deserializer.deserialize(bytes, type));
+    }
+
+    private byte[] decrypt(byte[] payload, EventMetadata event) {
+        String contentType = event.attribute("datacontenttype").orElse("");
+        for (PayloadProtector protector : protectors) {
+            if (protector.contentType().equalsIgnoreCase(contentType)) {
+                return protector.reveal(payload);
+            }
+        }
+        if (contentType.equalsIgnoreCase(AesGcmProtector.CONTENT_TYPE)) {
+            throw new OutboxPayloadException(
+                    "The payload is encrypted. Add the producer's key to '" + AesGcmProtector.KEYS_KEY + "'.");
+        }
+        return payload;
+    }
+
+    private byte[] upcast(byte[] payload, EventMetadata event, int version) {
+        if (version == 0 || event.version() == version) {
+            return payload;
+        }
+        String mismatch = "An event of type '" + event.type() + "' has version " + event.version()
+                + ", and the consumer reads version " + version;
+        if (event.version() > version) {
+            throw new OutboxPayloadException(mismatch + ". Upgrade the consumer.");
+        }
+        JsonObject json = parse(JsonObject.class, () -> {
+            try (JsonReader reader = Json.createReader(new ByteArrayInputStream(payload))) {
+                return reader.readObject();
+            }
+        });
+        for (int from = event.version(); from < version; from++) {
+            Upcaster upcaster = upcasters.get(new Step(event.type(), from));
+            if (upcaster == null) {
+                throw new OutboxPayloadException(mismatch + ". Add an Upcaster bean from version " + from + ".");
+            }
+            json = requireNonNull(upcaster.upcast(json), "An Upcaster returned null");
+        }
+        return json.toString().getBytes(UTF_8);
+    }
+
+    /** Drops the cause: parsers quote the payload, which must reach neither the log nor the error column. */
+    private static <T> T parse(Type type, Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (RuntimeException | StackOverflowError e) {
+            String causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                    .limit(10)
+                    .map(cause -> cause.getClass().getSimpleName())
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            throw new OutboxPayloadException(
+                    "The payload cannot be read as " + type.getTypeName() + " (" + causes
+                            + "). Compare the two; the class must be public, and concrete or sealed. Formats other than JSON need a PayloadDeserializer bean.");
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.eeoutbox.relay.delivery;
+
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/** Finds out whether the relay's pool can supply a working connection. Thread-safe. */
+final class PoolProbe {
+
+    private static final long EXHAUSTED_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** The limit while the previous query was stuck too. */
+    private static final long STILL_EXHAUSTED_NANOS = Duration.ofMillis(50).toNanos();
+
+    private final Runnable query;
+    private final Executor thread;
+    private final LongSupplier nanoClock;
+    private volatile boolean running;
+    private boolean stuck;
+    private long deadline;
+
+    PoolProbe(Runnable query, Executor thread, LongSupplier nanoClock) {
+        this.query = query;
+        this.thread = thread;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Runs the query on this thread. */
+    boolean isAvailable() {
+        try {
+            query.run();
+            return true;
+        } catch (RuntimeException | Error e) {
+            return false;
+        }
+    }
+
+    /** Never blocks: one call starts the query in the background, and later ones see whether it is stuck. */
+    synchronized boolean isExhausted() {
+        if (!running) {
+            running = true;
+            deadline = nanoClock.getAsLong() + (stuck ? STILL_EXHAUSTED_NANOS : EXHAUSTED_NANOS);
+            thread.execute(() -> {
+                isAvailable();
+                running = false;
+            });
+        }
+        stuck = running && nanoClock.getAsLong() - deadline >= 0;
+        return stuck;
+    }
+}

@@ -1,0 +1,66 @@
+package org.eeoutbox.relay.kafka;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.eeoutbox.spi.broker.ConsumerBinding;
+
+/** Configures the incoming channels of SmallRye's and Open Liberty's Kafka connectors. */
+public final class KafkaConsumerBinding implements ConsumerBinding {
+
+    private static final String BYTES = "org.apache.kafka.common.serialization.ByteArrayDeserializer";
+    private static final String STRINGS = "org.apache.kafka.common.serialization.StringDeserializer";
+    private static final String DESERIALIZER = "value.deserializer";
+    private static final String MAP = "kafka-configuration";
+
+    /** What a producer and a consumer of one topic have in common. */
+    private static final Pattern CONNECTION = Pattern.compile(
+            "topic|kafka-configuration|client\\.dns\\.lookup|(bootstrap|security|ssl|sasl|config|wildfly)\\..+");
+
+    /** For the service loader. */
+    public KafkaConsumerBinding() {}
+
+    @Override
+    public boolean supports(String connector) {
+        return new KafkaBinding().supports(connector);
+    }
+
+    @Override
+    public Map<String, String> defaults(Settings incoming, String group) {
+        Map<String, String> defaults =
+                new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));
+        if (!incoming.connector().contains("liberty")) {
+            // The inbox reads CloudEvents itself; the connector's dead letter of a structured one would lose its body.
+            defaults.put("cloud-events", "false");
+            // With the default, the first event after a pause can be a second late.
+            defaults.put("poll-timeout", "100");
+            // Otherwise the connector fails the channel once an event has been retried for a minute.
+            defaults.put("throttled.unprocessed-record-max-age.ms", "0");
+            for (String map :
+                    List.of(incoming.attributes().getOrDefault(MAP, incoming.name()), "default-kafka-broker")) {
+                defaults.keySet().removeAll(incoming.maps().apply(map).keySet());
+            }
+        }
+        return defaults;
+    }
+
+    @Override
+    public boolean deliversRawPayloads(Settings incoming) {
+        return Set.of(BYTES, STRINGS).contains(incoming.attributes().getOrDefault(DESERIALIZER, BYTES));
+    }
+
+    @Override
+    public Optional<Map<String, String>> loopback(Settings outgoing) {
+        Map<String, String> incoming = new HashMap<>(outgoing.attributes());
+        incoming.keySet().removeIf(CONNECTION.asMatchPredicate().negate());
+        incoming.put("connector", outgoing.connector());
+        incoming.putIfAbsent("topic", outgoing.name());
+        if (!outgoing.maps().apply(outgoing.name()).isEmpty()) {
+            incoming.putIfAbsent(MAP, outgoing.name());
+        }
+        return Optional.of(incoming);
+    }
+}

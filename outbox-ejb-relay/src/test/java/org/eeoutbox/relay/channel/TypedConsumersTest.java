@@ -1,0 +1,318 @@
+package org.eeoutbox.relay.channel;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.smallrye.mutiny.Multi;
+import io.smallrye.reactive.messaging.MessageConverter;
+import io.smallrye.reactive.messaging.connector.InboundConnector;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.se.SeContainerInitializer;
+import jakarta.inject.Inject;
+import jakarta.json.bind.JsonbBuilder;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Which methods the outbox takes over from SmallRye, and what they receive; in Weld. */
+class TypedConsumersTest {
+
+    private static final List<Object> RECEIVED = new CopyOnWriteArrayList<>();
+    private static final Map<String, Config> SUBSCRIBED = new ConcurrentHashMap<>();
+    private static final String IN = "mp.messaging.incoming.in.";
+
+    @ConsumedEvent(type = "paid", version = 2)
+    public record Paid(int amount) {}
+
+    @ConsumedEvent(type = "card")
+    public sealed interface Card {}
+
+    public record Barred(int amount) implements Card {}
+
+    public record Issued(int amount) implements Card {}
+
+    public record Plain(int amount) {}
+
+    abstract static class Generic<T> {
+        @Incoming("outbox")
+        void on(T event) {
+            RECEIVED.add(event);
+        }
+    }
+
+    static class Typed extends Generic<Paid> {
+        @Incoming("outbox")
+        void card(Card event) {
+            RECEIVED.add(event);
+        }
+    }
+
+    static class Raw {
+        @Incoming("outbox")
+        CompletionStage<Void> first(Message<String> text) {
+            return text.nack(new IOException(text.getPayload()));
+        }
+
+        @Incoming("outbox")
+        void second(byte[] bytes) {
+            RECEIVED.add(bytes.length);
+        }
+    }
+
+    static class InMemory {
+        @Inject
+        @Channel("memory")
+        Emitter<Plain> emitter;
+
+        @Incoming("memory")
+        void on(Plain event) {
+            RECEIVED.add(event);
+        }
+    }
+
+    static class Pojo {
+        @Incoming("in")
+        void on(Plain event) {
+            RECEIVED.add(event);
+        }
+    }
+
+    static class Converting implements MessageConverter {
+        @Override
+        public boolean canConvert(Message<?> message, Type target) {
+            return false;
+        }
+
+        @Override
+        public Message<?> convert(Message<?> message, Type target) {
+            return message;
+        }
+    }
+
+    static class OwnTopic {
+        @Incoming("orders")
+        @Idempotent("billing")
+        void on(String event) {}
+    }
+
+    static class Misspelt {
+        @Incoming("ordres")
+        void on(Paid event) {}
+    }
+
+    static class OfKafka {
+        @Incoming("outbox")
+        void on(ConsumerRecord<String, String> event) {}
+    }
+
+    @Idempotent("same")
+    static class Overlapping {
+        @Incoming("outbox")
+        void one(Card event) {}
+
+        @Incoming("outbox")
+        void two(Barred event) {}
+    }
+
+    @Connector("keeping-kafka")
+    static class Source implements InboundConnector {
+        @Override
+        public Flow.Publisher<? extends Message<?>> getPublisher(Config config) {
+            SUBSCRIBED.put(config.getValue("channel-name", String.class), config);
+            return Multi.createFrom().item(Message.of(new Plain(7)));
+        }
+    }
+
+    /** The inbox's part, which the server suites cover. */
+    static class JsonOnly implements ConsumerSupport {
+        @Override
+        public Envelope read(Object message) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Object fromJson(byte[] payload, Type type) {
+            return JsonbBuilder.create().fromJson(new String(payload, UTF_8), type);
+        }
+
+        @Override
+        public void skip(EventMetadata event, String consumer) {}
+
+        @Override
+        public void failed(String consumer) {}
+    }
+
+    private SeContainer container;
+
+    /** The event classes of {@link ChannelExtensionTest} bring the channels "orders" and "outbox". */
+    private Dispatcher start(List<Class<?>> beans, String... keysAndValues) {
+        ConfigProviderResolver resolver = ConfigProviderResolver.instance();
+        resolver.releaseConfig(resolver.getConfig());
+        String[] all = Stream.concat(
+                        Stream.of("mp.messaging.outgoing.orders.connector", "keeping-kafka"), Stream.of(keysAndValues))
+                .toArray(String[]::new);
+        resolver.registerConfig(Configured.channel(all), Thread.currentThread().getContextClassLoader());
+        container = SeContainerInitializer.newInstance()
+                .addBeanClasses(JsonOnly.class, Source.class)
+                .addBeanClasses(beans.toArray(Class<?>[]::new))
+                .initialize();
+        return container.select(ChannelExtension.class).get().dispatcher(container);
+    }
+
+    @AfterEach
+    void stop() {
+        if (container != null) {
+            container.close();
+        }
+        ConfigProviderResolver.instance().releaseConfig(ConfigProvider.getConfig());
+        RECEIVED.clear();
+        SUBSCRIBED.clear();
+    }
+
+    private static Envelope event(String type, int version, String subtype, String amount) {
+        return new Envelope(
+                EventMetadata.of(
+                        Map.of("id", "1", "type", type, "schemaversion", "" + version),
+                        Map.of(Outboxed.SUBTYPE_HEADER, subtype)),
+                ("{\"amount\":" + amount + "}").getBytes(UTF_8));
+    }
+
+    @Test
+    void aMessageChoosesOnlyAmongTheDeclaredClasses() throws Exception {
+        Dispatcher dispatcher = start(List.of(Typed.class));
+
+        dispatcher.dispatch("outbox", event("paid", 2, Plain.class.getName(), "1"));
+        dispatcher.dispatch("outbox", event("card", 9, "TypedConsumersTest.Issued", "2"));
+        dispatcher.dispatch("outbox", event(Plain.class.getName(), 1, "", "3"));
+        assertThatThrownBy(() -> dispatcher.dispatch("outbox", event("card", 1, "TypedConsumersTest.Plain", "4")))
+                .hasMessageContaining("cannot be read as");
+
+        assertThat(RECEIVED).containsExactly(new Paid(1), new Issued(2));
+    }
+
+    @Test
+    void anEventThatCannotBeDecodedFailsWithTheFixAndWithoutItsPayload() {
+        Dispatcher dispatcher = start(List.of(Typed.class), "outbox.consumer.outbox.unknown-types", "FAIL");
+        EventMetadata encrypted =
+                EventMetadata.of(Map.of("type", "paid", "datacontenttype", AesGcmProtector.CONTENT_TYPE), Map.of());
+
+        Map.of(
+                        event("paid", 1, "", "1"),
+                        "Add an Upcaster bean from version 1",
+                        event("paid", 3, "", "1"),
+                        "Upgrade the consumer",
+                        event("paid", 2, "", "\"secret\""),
+                        "cannot be read as",
+                        event("new\nline", 1, "", "1"),
+                        "takes events of type 'new?line'",
+                        new Envelope(encrypted, new byte[40]),
+                        "Add the producer's key",
+                        new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[0]),
+                        "ce_type")
+                .forEach((event, text) -> assertThatThrownBy(() -> dispatcher.dispatch("outbox", event))
+                        .hasMessageContaining(text)
+                        .hasMessageNotContaining("secret")
+                        .hasNoCause());
+        assertThat(RECEIVED).isEmpty();
+    }
+
+    @Test
+    void aNackFailsTheDeliveryButNotTheOtherConsumers() {
+        Dispatcher dispatcher = start(List.of(Raw.class));
+
+        assertThatThrownBy(() -> dispatcher.dispatch("outbox", event("any", 1, "", "1")))
+                .isInstanceOf(IOException.class)
+                .hasMessage("{\"amount\":1}");
+        assertThat(RECEIVED).containsExactly(12);
+    }
+
+    @Test
+    void inMemoryChannelsAndOwnDeserializersStayWithReactiveMessaging() {
+        Dispatcher dispatcher = start(
+                List.of(Raw.class, InMemory.class, Pojo.class),
+                IN + "connector",
+                "keeping-kafka",
+                IN + "value.deserializer",
+                "com.acme.Own");
+
+        container.select(InMemory.class).get().emitter.send(new Plain(1));
+
+        assertThat(dispatcher.channels()).containsExactly("outbox");
+        await().untilAsserted(() -> assertThat(RECEIVED).containsExactlyInAnyOrder(new Plain(7), new Plain(1)));
+        assertThat(SUBSCRIBED.get("in").getPropertyNames()).doesNotContain("group.id");
+    }
+
+    @Test
+    void anOwnConverterKeepsAConsumerWithReactiveMessaging() {
+        assertThat(start(List.of(Raw.class, Pojo.class, Converting.class), IN + "connector", "keeping-kafka")
+                        .channels())
+                .containsExactly("outbox");
+    }
+
+    @Test
+    void incomingChannelsGetDefaultsAndExplicitSettingsWin() {
+        start(
+                List.of(Raw.class, Pojo.class, OwnTopic.class),
+                IN + "connector",
+                "keeping-kafka",
+                IN + "group.id",
+                "mine",
+                "mp.messaging.connector.keeping-kafka.bootstrap.servers",
+                "other:9092",
+                "mp.messaging.outgoing.orders.sasl.mechanism",
+                "PLAIN");
+
+        assertThat(attributes("in")).containsEntry("group.id", "mine").containsEntry("auto.offset.reset", "earliest");
+        assertThat(attributes("orders-loopback"))
+                .containsEntry("group.id", "billing.orders")
+                .containsEntry("topic", "orders")
+                .containsEntry("bootstrap.servers", "kafka:9092")
+                .containsEntry("sasl.mechanism", "PLAIN")
+                .doesNotContainKey("acks");
+    }
+
+    private static Map<String, String> attributes(String channel) {
+        Config config = SUBSCRIBED.get(channel);
+        Map<String, String> attributes = new HashMap<>();
+        config.getPropertyNames().forEach(name -> attributes.put(name, config.getValue(name, String.class)));
+        return attributes;
+    }
+
+    @Test
+    void aConsumerThatCouldNotWorkFailsTheDeployment() {
+        assertThatThrownBy(() -> start(List.of(Misspelt.class))).hasMessageContaining("'ordres' would receive nothing");
+        assertThatThrownBy(() -> start(List.of(OfKafka.class))).hasMessageContaining("has unsupported parameters");
+        assertThatThrownBy(() -> start(List.of(Overlapping.class))).hasMessageContaining("takes the same events");
+        assertThatThrownBy(
+                        () -> start(List.of(OwnTopic.class), "mp.messaging.outgoing.orders.connector", "smallrye-amqp"))
+                .hasMessageContaining("Configure the channel 'mp.messaging.incoming.orders-loopback.*'");
+    }
+}

@@ -1,0 +1,64 @@
+package org.eeoutbox.relay.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.Test;
+
+/** The engine on a channel whose events the application processes itself. */
+class RelayLocalTest extends RelayFixture {
+
+    private final Broker consumers = new Broker();
+    private volatile boolean poolExhausted;
+
+    private final Publisher local = new Publisher() {
+        @Override
+        public CompletionStage<Void> publish(OutboxEvent event) {
+            return consumers.publish(event);
+        }
+
+        @Override
+        public boolean isLocal(String channel) {
+            return true;
+        }
+
+        @Override
+        public boolean needsConnection(String channel) {
+            return poolExhausted;
+        }
+    };
+
+    @Test
+    void aClaimDeliversOneEventAtATimeOldestFirst() {
+        List.of("a", "b", "a", "c", "b").forEach(aggregate -> store.append(SHARD, aggregate));
+
+        beatUntil(started(local, CONFIG), () -> {
+            consumers.confirmAll();
+            return store.isEmpty();
+        });
+
+        assertThat(consumers.mostOpen()).isOne();
+        assertThat(consumers.arrived())
+                .extracting(event -> event.message().aggregateId())
+                .containsExactly("a", "b", "a", "c", "b");
+    }
+
+    @Test
+    void aClaimGivesItsConnectionToAConsumerThatWaitsForOne() {
+        store.append(SHARD, "a");
+        poolExhausted = true;
+
+        Relay relay = started(local, CONFIG, new RelayListener() {
+            @Override
+            public void holdEnded(ShardId shard, int unanswered) {
+                consumers.confirmAll();
+            }
+        });
+
+        drained(List.of(relay));
+        assertThat(consumers.handedOver()).hasSize(1);
+    }
+}

@@ -1,0 +1,52 @@
+package org.eeoutbox.jpa.inbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.json.bind.Jsonb;
+import java.lang.reflect.Type;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.InboxCounts;
+import org.jspecify.annotations.NullMarked;
+
+/** Lends the inbox's readers, order check and counters to typed consumers. */
+@NullMarked
+@Dependent
+public class InboxConsumerSupport implements ConsumerSupport {
+
+    private final TransactionalInbox inbox;
+    private final Deliveries deliveries;
+    private final Jsonb jsonb = JsonbPayloadSerializer.jsonb();
+    private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
+
+    @Inject
+    InboxConsumerSupport(TransactionalInbox inbox, Deliveries deliveries) {
+        this.inbox = inbox;
+        this.deliveries = deliveries;
+    }
+
+    @Override
+    public Envelope read(Object message) {
+        return IncomingMessage.of(message).envelope(application);
+    }
+
+    @Override
+    public Object fromJson(byte[] payload, Type type) {
+        return jsonb.fromJson(new String(payload, UTF_8), type);
+    }
+
+    @Override
+    public void skip(EventMetadata event, String consumer) {
+        Headers.read(event).ifPresent(received -> inbox.skip(received, consumer));
+    }
+
+    @Override
+    public void failed(String consumer) {
+        deliveries.add(consumer, InboxCounts.Kind.FAILED);
+    }
+}
