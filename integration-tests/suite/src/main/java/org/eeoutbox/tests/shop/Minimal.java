@@ -1,6 +1,12 @@
 package org.eeoutbox.tests.shop;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Produces;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +19,8 @@ import org.eeoutbox.AggregateId;
 import org.eeoutbox.EventHeader;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.Sensitive;
+import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.KnownKeys;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +36,20 @@ final class Minimal {
 
     @Outboxed(aggregate = "order", type = "order.placed", channel = "minimal")
     record Placed(@AggregateId OrderId id, @EventHeader String region) {}
+
+    @Outboxed(aggregate = "order", type = "order.paid", channel = "minimal")
+    record Paid(
+            @AggregateId String orderId,
+            @Sensitive @JsonProperty("account") String iban,
+            Instant paidAt) {}
+
+    @Dependent
+    static class Mapper {
+        @Produces
+        ObjectMapper snakeCase() {
+            return JacksonPayloads.defaultMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+        }
+    }
 
     /** Mapped by profiled keys. */
     record Shipped(String number) {}

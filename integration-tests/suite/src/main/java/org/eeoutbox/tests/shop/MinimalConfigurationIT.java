@@ -2,20 +2,31 @@ package org.eeoutbox.tests.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.UserTransaction;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jackson.JacksonPayloads;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -31,6 +42,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class MinimalConfigurationIT {
 
+    private static final String KEYS = "k1:AAECAwQFBgcICQoLDA0ODw==";
     private static final String PROPERTIES = """
             mp.messaging.outgoing.minimal.connector=<connector>
             mp.messaging.outgoing.minimal.bootstrap.servers=${kafka.bootstrap.servers}
@@ -45,6 +57,7 @@ class MinimalConfigurationIT {
             %dev.outbox.event."<shipped>".ordered=OFF
             test.connector=<connector>
             outbox.channels=env-minimal
+            <keys>
             outbox.schema=Create
             outbox.relay.heartbeat=500ms
             outbox.relay.max-hold=5s
@@ -67,6 +80,7 @@ class MinimalConfigurationIT {
         String file = "\uFEFF"
                 + PROPERTIES
                         .replace("<connector>", Server.current().kafkaChannel().getOrDefault("connector", ""))
+                        .replace("<keys>", AesGcmProtector.KEYS_KEY + "=" + KEYS)
                         .replace("<shipped>", Minimal.Shipped.class.getName())
                         .replace("\n", " \r\n");
         return new TestWar()
@@ -75,9 +89,33 @@ class MinimalConfigurationIT {
                 .unit(Server.current().dataSource())
                 .resource("META-INF/services/" + ConfigSource.class.getName(), Minimal.Environment.class.getName())
                 .build()
+                .addAsLibraries(jackson())
                 .addAsResource(
                         new ByteArrayAsset(file.getBytes(StandardCharsets.UTF_8)),
                         "META-INF/microprofile-config.properties");
+    }
+
+    private static File[] jackson() {
+        return Stream.of(
+                        JacksonPayloads.class,
+                        ObjectMapper.class,
+                        JsonFactory.class,
+                        JsonProperty.class,
+                        Jdk8Module.class,
+                        JavaTimeModule.class)
+                .map(type -> Classpath.jar(type.getName()).toFile())
+                .toArray(File[]::new);
+    }
+
+    @Test
+    void jacksonWritesASensitiveEventWithTheApplicationsMapper() throws Exception {
+        var arrived =
+                publish(() -> events.fire(new Minimal.Paid("P1", "s3cret-marker", Instant.EPOCH)), "minimal", "P1");
+
+        assertThat(Topic.text(arrived)).doesNotContain("s3cret-marker");
+        assertThat(AesGcmProtector.withKeys(KEYS).reveal(arrived.value()))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"account\":\"s3cret-marker\"", "\"paid_at\":\"1970-01-01T00:00:00Z\"");
     }
 
     @Test

@@ -1,0 +1,105 @@
+package org.eeoutbox.jackson;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.json.bind.annotation.JsonbTransient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadSerializer;
+
+/**
+ * Writes events, and reads them for typed consumers, as JSON in UTF-8. Uses the application's {@link ObjectMapper} bean if
+ * there is one, and otherwise {@link #defaultMapper()}. Thread-safe.
+ */
+@ApplicationScoped
+public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
+
+    private final ObjectMapper mapper;
+
+    /** Creates an instance with the default mapper. */
+    public JacksonPayloads() {
+        this(defaultMapper());
+    }
+
+    /**
+     * Creates an instance for use without CDI.
+     *
+     * @param mapper a mapper for JSON
+     */
+    public JacksonPayloads(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    @Inject
+    JacksonPayloads(Instance<ObjectMapper> mappers) {
+        this(mappers.isUnsatisfied() ? defaultMapper() : mappers.get());
+    }
+
+    /**
+     * Creates a mapper that writes times in ISO 8601, keeps their offsets, supports {@code Optional}, ignores unknown
+     * properties and omits what is {@code @JsonbTransient}.
+     *
+     * @return a new mapper, which the caller may configure further
+     */
+    public static ObjectMapper defaultMapper() {
+        return JsonMapper.builder()
+                .addModules(new Jdk8Module(), new JavaTimeModule())
+                .annotationIntrospector(new JsonbTransientAware())
+                .disable(
+                        SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                .disable(
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                        DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .enable(
+                        DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS,
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build();
+    }
+
+    @Override
+    public String contentType() {
+        return "application/json";
+    }
+
+    @Override
+    public byte[] serialize(Object event) {
+        try {
+            return mapper.writeValueAsBytes(event);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "Jackson cannot write a " + event.getClass().getName(), e);
+        }
+    }
+
+    @Override
+    public Object deserialize(byte[] payload, Type type) {
+        try {
+            return mapper.readValue(payload, mapper.constructType(type));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
+        }
+    }
+
+    /** Switching the serializer must not publish what an application has hidden. */
+    private static final class JsonbTransientAware extends JacksonAnnotationIntrospector {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public boolean hasIgnoreMarker(AnnotatedMember member) {
+            return member.hasAnnotation(JsonbTransient.class) || super.hasIgnoreMarker(member);
+        }
+    }
+}
