@@ -17,7 +17,7 @@ import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
 
 /** The rows of the event tables, which all have the same columns in common: how they are read. */
-final class EventTable {
+public final class EventTable {
 
     /** The newest format of rows that this release understands. */
     static final int FORMAT = 1;
@@ -111,7 +111,7 @@ final class EventTable {
         return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block);
     }
 
-    private static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
+    public static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
         OutboxMessage.Builder message = OutboxMessage.about(
                         row.getString("aggregatetype"), row.getString("aggregateid"))
                 .type(row.getString("type"))

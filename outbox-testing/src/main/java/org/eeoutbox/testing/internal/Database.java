@@ -1,0 +1,52 @@
+package org.eeoutbox.testing.internal;
+
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
+import io.agroal.narayana.NarayanaTransactionIntegration;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.h2.jdbcx.JdbcDataSource;
+
+/** An empty H2 database in memory, behind a pool that takes part in JTA transactions. */
+final class Database implements AutoCloseable {
+    private static final int POOL_SIZE = 20;
+
+    /** H2 drops the database when its last connection closes. */
+    private final Connection anchor;
+
+    private final AgroalDataSource pool;
+
+    Database() throws SQLException {
+        // EclipseLink 4 declares identity columns in the syntax of H2 1.x.
+        String url = "jdbc:h2:mem:" + UUID.randomUUID()
+                + ";MODE=LEGACY;LOCK_TIMEOUT=30000;NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY";
+        JdbcDataSource h2 = new JdbcDataSource();
+        h2.setURL(url);
+        anchor = h2.getConnection();
+        pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
+                .connectionPoolConfiguration(settings -> settings.maxSize(POOL_SIZE)
+                        .acquisitionTimeout(Duration.ofSeconds(30))
+                        .transactionIntegration(
+                                new NarayanaTransactionIntegration(Transactions.MANAGER, Transactions.REGISTRY))
+                        .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url))));
+    }
+
+    DataSource source() {
+        return pool;
+    }
+
+    void execute(String statement) throws SQLException {
+        Sql.verbatim(anchor).execute(statement);
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (anchor) {
+            pool.close();
+        }
+    }
+}

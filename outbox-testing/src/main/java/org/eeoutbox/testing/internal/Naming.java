@@ -1,0 +1,49 @@
+package org.eeoutbox.testing.internal;
+
+import java.util.Collection;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.naming.Context;
+import javax.naming.NameNotFoundException;
+import javax.naming.spi.InitialContextFactory;
+import javax.sql.DataSource;
+
+/** A read-only JNDI context with the transaction objects and the data sources. */
+public final class Naming implements InitialContextFactory {
+    private static final Map<String, Object> BOUND = new ConcurrentHashMap<>();
+
+    /** Makes this the JVM's initial context until the result is closed. */
+    static AutoCloseable install(Collection<String> dataSourceNames, DataSource source) {
+        dataSourceNames.forEach(name -> BOUND.put(name, source));
+        BOUND.put("java:comp/DefaultDataSource", source);
+        for (String namespace : List.of("java:comp/", "java:/")) {
+            BOUND.put(namespace + "TransactionManager", Transactions.MANAGER);
+            BOUND.put(namespace + "TransactionSynchronizationRegistry", Transactions.REGISTRY);
+            BOUND.put(namespace + "UserTransaction", Transactions.USER);
+        }
+        String previous = System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Naming.class.getName());
+        return () -> {
+            BOUND.clear();
+            System.getProperties().compute(Context.INITIAL_CONTEXT_FACTORY, (key, ours) -> previous);
+        };
+    }
+
+    @Override
+    public Context getInitialContext(Hashtable<?, ?> environment) {
+        return Proxies.of(Context.class, (method, arguments) -> switch (method.getName()) {
+            case "lookup" -> lookup(arguments[0].toString());
+            case "close" -> null;
+            default -> throw new javax.naming.OperationNotSupportedException(method.getName());
+        });
+    }
+
+    private static Object lookup(String name) throws NameNotFoundException {
+        Object found = BOUND.get(name);
+        if (found == null) {
+            throw new NameNotFoundException(name + " is not bound in an @OutboxTest.");
+        }
+        return found;
+    }
+}

@@ -1,0 +1,148 @@
+package org.eeoutbox.testing.internal;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.ApplicationException;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.literal.InjectLiteral;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.transaction.Transactional;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.weld.proxy.WeldClientProxy;
+
+/** Runs stateless and singleton session beans as CDI beans with the same transaction attributes. */
+class SessionBeans implements Extension {
+    private final List<Class<?>> application;
+    private final List<Class<?>> eager = new ArrayList<>();
+
+    SessionBeans(List<Class<?>> application) {
+        this.application = application;
+    }
+
+    static boolean isSessionBean(Class<?> type) {
+        return type.isAnnotationPresent(Stateless.class) || type.isAnnotationPresent(Singleton.class);
+    }
+
+    <T> void convert(@Observes ProcessAnnotatedType<T> event) {
+        Class<T> type = event.getAnnotatedType().getJavaClass();
+        if (event.getAnnotatedType().getFields().stream().anyMatch(SessionBeans::isReference)
+                || event.getAnnotatedType().getMethods().stream().anyMatch(SessionBeans::isReference)) {
+            injectReferences(event.configureAnnotatedType());
+        }
+        if (!isSessionBean(type)) {
+            return;
+        }
+        AnnotatedTypeConfigurator<T> bean = event.configureAnnotatedType()
+                .remove(Dependent.class::isInstance)
+                .add(ApplicationScoped.Literal.INSTANCE);
+        if (isContainerManaged(type)) {
+            bean.filterMethods(method -> isBusinessMethod(method.getJavaMember())
+                            && !method.isAnnotationPresent(Transactional.class))
+                    .forEach(method -> method.add(new TransactionalLiteral(
+                            attribute(method.getAnnotated().getJavaMember()), exceptions(true), exceptions(false))));
+        }
+        if (type.isAnnotationPresent(Startup.class)) {
+            eager.add(type);
+        }
+    }
+
+    /** Turns {@code @EJB} into {@code @Inject}. */
+    static void injectReferences(AnnotatedTypeConfigurator<?> type) {
+        type.filterFields(SessionBeans::isReference).forEach(field -> field.add(InjectLiteral.INSTANCE));
+        type.filterMethods(SessionBeans::isReference).forEach(setter -> setter.add(InjectLiteral.INSTANCE));
+    }
+
+    /** Creates the {@code @Startup} singletons. */
+    void start(Instance<Object> beans) {
+        for (Class<?> type : eager) {
+            Runnable create =
+                    ((WeldClientProxy) beans.select(type, Any.Literal.INSTANCE).get()).getMetadata()
+                            ::getContextualInstance;
+            if (isContainerManaged(type)
+                    && Arrays.stream(type.getDeclaredMethods())
+                            .noneMatch(method -> method.isAnnotationPresent(PostConstruct.class)
+                                    && attribute(method) == Transactional.TxType.NOT_SUPPORTED)) {
+                beans.select(Demarcation.class).get().run(create);
+            } else {
+                create.run();
+            }
+        }
+    }
+
+    private static boolean isReference(Annotated member) {
+        return member.isAnnotationPresent(EJB.class);
+    }
+
+    private static boolean isBusinessMethod(Method method) {
+        return Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers());
+    }
+
+    private static boolean isContainerManaged(Class<?> type) {
+        TransactionManagement management = type.getAnnotation(TransactionManagement.class);
+        return management == null || management.value() == TransactionManagementType.CONTAINER;
+    }
+
+    private static Transactional.TxType attribute(Method method) {
+        return Optional.ofNullable(method.getAnnotation(TransactionAttribute.class))
+                .or(() -> Optional.ofNullable(method.getDeclaringClass().getAnnotation(TransactionAttribute.class)))
+                .map(attribute -> Transactional.TxType.valueOf(attribute.value().name()))
+                .orElse(Transactional.TxType.REQUIRED);
+    }
+
+    /** Checked exceptions commit anyway; listing one would override a subclass that rolls back. */
+    private Class<?>[] exceptions(boolean rollback) {
+        return application.stream()
+                .filter(type -> rollback || RuntimeException.class.isAssignableFrom(type))
+                .filter(type -> Arrays.stream(type.getAnnotationsByType(ApplicationException.class))
+                        .anyMatch(marked -> marked.rollback() == rollback))
+                .toArray(Class<?>[]::new);
+    }
+
+    @SuppressWarnings("ImmutableAnnotationChecker") // The arrays never escape.
+    private static final class TransactionalLiteral extends AnnotationLiteral<Transactional> implements Transactional {
+        private static final long serialVersionUID = 1L;
+        private final TxType value;
+        private final Class<?>[] rollbackOn;
+        private final Class<?>[] dontRollbackOn;
+
+        TransactionalLiteral(TxType value, Class<?>[] rollbackOn, Class<?>[] dontRollbackOn) {
+            this.value = value;
+            this.rollbackOn = rollbackOn;
+            this.dontRollbackOn = dontRollbackOn;
+        }
+
+        @Override
+        public TxType value() {
+            return value;
+        }
+
+        @Override
+        public Class<?>[] rollbackOn() {
+            return rollbackOn.clone();
+        }
+
+        @Override
+        public Class<?>[] dontRollbackOn() {
+            return dontRollbackOn.clone();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package org.eeoutbox.testing.internal;
+
+import jakarta.persistence.spi.PersistenceProvider;
+import java.util.Comparator;
+import java.util.Properties;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+
+/** Adapts a persistence unit that was written for a server and its database to Narayana and H2. */
+final class UnitSettings {
+    private static final String ECLIPSELINK = "org.eclipse.persistence.jpa.PersistenceProvider";
+    private static final String PROVIDER = "jakarta.persistence.provider";
+    private static final String ACTION = "jakarta.persistence.schema-generation.database.action";
+    private static final Set<String> GENERATORS =
+            Set.of(ACTION, "hibernate.hbm2ddl.auto", "eclipselink.ddl-generation");
+    private static final Pattern JPA = Pattern.compile("(jakarta\\.persistence|eclipselink|hibernate)\\..+");
+
+    /** Settings that name another database, or peers to connect to. */
+    private static final Pattern ENVIRONMENT =
+            Pattern.compile("(jakarta|javax)\\.persistence\\.(jdbc\\.|database-|\\w+DataSource).*"
+                    + "|eclipselink\\.(target-|connection-pool\\.|cache\\.coordination\\.|jdbc\\.(url|driver|user|password)).*"
+                    + "|hibernate\\.(dialect|connection\\.|cache\\.).*");
+
+    private final Properties properties;
+    private final boolean defaultSchema;
+
+    UnitSettings(UnitDescriptor unit, Config config) {
+        properties = unit.properties();
+        unit.texts("provider").forEach(name -> properties.setProperty(PROVIDER, name));
+        properties.keySet().removeIf(key -> ENVIRONMENT.matcher(key.toString()).matches());
+        for (String generator : GENERATORS) {
+            if (properties.getProperty(generator, "").strip().matches("(?i)none|validate|")) {
+                properties.remove(generator);
+            }
+        }
+        properties.putIfAbsent("eclipselink.logging.level", "WARNING");
+        properties.setProperty("eclipselink.target-server", EclipseLinkTransactions.class.getName());
+        properties.setProperty("eclipselink.weaving", "false");
+        properties.setProperty("eclipselink.deploy-on-startup", "true");
+        properties.setProperty("hibernate.transaction.jta.platform", "JBossTS");
+        for (String key : config.getPropertyNames()) {
+            if (JPA.matcher(key).matches() && !ENVIRONMENT.matcher(key).matches()) {
+                config.getOptionalValue(key, String.class).ifPresent(value -> properties.setProperty(key, value));
+            }
+        }
+        defaultSchema = GENERATORS.stream().noneMatch(properties::containsKey);
+        if (defaultSchema) {
+            properties.setProperty(ACTION, "create");
+            properties.setProperty("jakarta.persistence.create-database-schemas", "true");
+        }
+    }
+
+    Properties properties() {
+        return properties;
+    }
+
+    /** Whether the unit has no schema generation of its own, so that its tables are derived from the entities. */
+    boolean hasDefaultSchema() {
+        return defaultSchema;
+    }
+
+    /** The one that is named, or else one that the user has added, or else EclipseLink. */
+    PersistenceProvider provider() {
+        String named = properties.getProperty(PROVIDER);
+        return ServiceLoader.load(PersistenceProvider.class).stream()
+                .filter(each -> named == null || each.type().getName().equals(named))
+                .min(Comparator.comparing(each -> each.type().getName().equals(ECLIPSELINK)))
+                .orElseThrow(() -> new OutboxConfigurationException("The persistence provider " + named
+                        + " is not on the class path. Add it as a test dependency."))
+                .get();
+    }
+}

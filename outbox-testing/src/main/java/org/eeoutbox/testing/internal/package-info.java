@@ -1,0 +1,5 @@
+/** The part of a Jakarta EE server that the test kit needs: CDI, JTA, JPA and JNDI over H2. Not API. */
+@NullMarked
+package org.eeoutbox.testing.internal;
+
+import org.jspecify.annotations.NullMarked;

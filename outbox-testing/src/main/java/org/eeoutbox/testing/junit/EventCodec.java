@@ -1,0 +1,76 @@
+package org.eeoutbox.testing.junit;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.enterprise.inject.Instance;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.EventSelector;
+import org.eeoutbox.spi.PayloadSerializer;
+
+/** Converts between a test's event objects and messages, with the application's serializer, deserializer and keys. */
+record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) {
+    private static final String SOURCE = "/outbox-test";
+
+    <T> List<T> decode(List<OutboxMessage> messages, Class<T> type) {
+        EventSelector selector = selector(type);
+        List<T> events = new ArrayList<>();
+        for (OutboxMessage message : messages) {
+            Envelope envelope = envelope(message);
+            selector.select(envelope.metadata())
+                    .map(choice -> type.cast(dispatcher.decode(envelope, (Class<?>) choice.javaType())))
+                    .ifPresent(events::add);
+        }
+        return List.copyOf(events);
+    }
+
+    OutboxMessage encode(String channel, Object event) {
+        EventSelector.Choice choice = selector(event.getClass()).choices().stream()
+                .filter(each -> each.javaType().equals(event.getClass()))
+                .findFirst()
+                .orElseThrow();
+        OutboxMessage.Builder message =
+                foreign(channel, requireNonNull(choice.type())).version(Math.max(1, choice.version()));
+        Optional.ofNullable(choice.subtype()).ifPresent(subtype -> message.header(Outboxed.SUBTYPE_HEADER, subtype));
+        Instance<PayloadSerializer> custom = beans.select(PayloadSerializer.class);
+        if (custom.isUnsatisfied()) {
+            return message.json(JsonbPayloadSerializer.jsonb().toJson(event)).build();
+        }
+        PayloadSerializer serializer = custom.get();
+        Optional.ofNullable(serializer.serialize(event)).ifPresent(message::payload);
+        return message.contentType(serializer.contentType()).build();
+    }
+
+    static OutboxMessage.Builder foreign(String channel, String type) {
+        return OutboxMessage.about("test", "test").channel(channel).type(type);
+    }
+
+    /** With a new id and no sequence. */
+    static Envelope envelope(OutboxMessage message) {
+        return Envelope.of(
+                new OutboxEvent(
+                        UUID.randomUUID(), message, OptionalLong.empty(), OptionalLong.empty(), Instant.now(), 0, 1),
+                SOURCE);
+    }
+
+    private EventSelector selector(Class<?> type) {
+        EventSelector selector = EventSelector.of(type, config);
+        if (selector.choices().isEmpty()) {
+            throw new IllegalArgumentException(
+                    type.getName()
+                            + " has no event type. Mark it @Outboxed or @ConsumedEvent, or use the variant of this method that needs no class.");
+        }
+        return selector;
+    }
+}

@@ -1,0 +1,223 @@
+package org.eeoutbox.testing.junit;
+
+import jakarta.enterprise.inject.Instance;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.testing.internal.Container;
+import org.eeoutbox.testing.internal.Demarcation;
+
+/**
+ * Inspects and drives the outbox of an {@link OutboxTest}. Inject it, or take it as a parameter of a test method.
+ *
+ * <p>Nothing is published until {@link #relay} is called, and no broker is contacted. Each method returns when its work
+ * is done, and lists are immutable snapshots. The methods that deliver events must be called outside a transaction. Not
+ * thread-safe.
+ */
+public final class TestOutbox {
+    private final Demarcation transactions;
+    private final StoredEvents stored;
+    private final EventCodec codec;
+    private final Consumers consumers;
+    private final ManualRelay relay;
+    private final OperationsDatabase operations;
+
+    TestOutbox(Container container) {
+        Instance<Object> beans = container.beans();
+        Dispatcher dispatcher = beans.select(ChannelExtension.class).get().dispatcher(beans);
+        transactions = beans.select(Demarcation.class).get();
+        stored = new StoredEvents(
+                container.dataSource(), beans.select(Schema.class).get());
+        codec = new EventCodec(beans, dispatcher, ConfigProvider.getConfig());
+        consumers = new Consumers(dispatcher);
+        relay = new ManualRelay(beans, consumers);
+        operations = beans.select(OperationsDatabase.class).get();
+    }
+
+    /**
+     * Reads all committed events from the outbox tables, whether published or not.
+     *
+     * @return the messages, in the order in which they were stored
+     */
+    public List<OutboxMessage> committed() {
+        return read(StoredEvents.PENDING, StoredEvents.WAITING, StoredEvents.QUARANTINED, StoredEvents.PUBLISHED);
+    }
+
+    /**
+     * Decrypts and deserializes the {@linkplain #committed() committed} events of one class.
+     *
+     * @param type an event class, or a sealed interface of event classes
+     * @param <T> that class
+     * @return the events, without tombstones
+     */
+    public <T> List<T> committed(Class<T> type) {
+        return codec.decode(committed(), type);
+    }
+
+    /**
+     * Lists what the relay has published, to a broker channel or to local consumers.
+     *
+     * @return the messages, in the order of their acks
+     */
+    public List<OutboxMessage> published() {
+        return relay.published();
+    }
+
+    /**
+     * Decrypts and deserializes the {@linkplain #published() published} events of one class.
+     *
+     * @param type an event class, or a sealed interface of event classes
+     * @param <T> that class
+     * @return the events, without tombstones
+     */
+    public <T> List<T> published(Class<T> type) {
+        return codec.decode(published(), type);
+    }
+
+    /**
+     * Reads the events that are yet to be published: new, delayed, blocked or awaiting a retry.
+     *
+     * @return the messages, in the order in which they were stored
+     */
+    public List<OutboxMessage> pending() {
+        return read(StoredEvents.PENDING, StoredEvents.WAITING);
+    }
+
+    /**
+     * Reads the events that have used up their attempts.
+     *
+     * @return the messages, in the order in which they were stored
+     */
+    public List<OutboxMessage> quarantined() {
+        return read(StoredEvents.QUARANTINED);
+    }
+
+    /**
+     * Publishes all that is due, including up to 1,000 events that consumers fire meanwhile. An event whose local
+     * consumer fails gets one attempt per call, without the back-off.
+     *
+     * @throws ConsumerFailedException if a consumer has thrown, once the other events are published
+     */
+    public void relay() {
+        transactions.requireNone("relay()");
+        stored.skipRetryDelays();
+        relay.run(pending().size());
+        consumers.report();
+    }
+
+    /**
+     * Delivers every received or published event to its consumers again, with the same id, as after a crash.
+     *
+     * @throws ConsumerFailedException if a consumer has thrown
+     * @throws IllegalStateException if there is no such event
+     */
+    public void redeliver() {
+        transactions.requireNone("redeliver()");
+        consumers.redeliver();
+        consumers.report();
+    }
+
+    /**
+     * Serializes another service's event and {@linkplain #receive(OutboxMessage) delivers} it, with the aggregate id {@code test}.
+     *
+     * @param channel as {@code @Incoming} names it
+     * @param event of a class that is {@code @Outboxed}, {@code @ConsumedEvent} or mapped in the configuration
+     */
+    public void receive(String channel, Object event) {
+        receive(codec.encode(channel, event));
+    }
+
+    /**
+     * {@linkplain #receive(OutboxMessage) Delivers} another service's JSON, as version 1 and with the aggregate id {@code test}.
+     *
+     * @param channel as {@code @Incoming} names it
+     * @param type the event type
+     * @param json the payload
+     */
+    public void receive(String channel, String type, String json) {
+        receive(EventCodec.foreign(channel, type).json(json).build());
+    }
+
+    /**
+     * Delivers another service's message once, under a new id, to the typed consumers of its channel.
+     *
+     * @param message with the channel as {@code @Incoming} names it
+     * @throws ConsumerFailedException if a consumer has thrown
+     * @throws IllegalArgumentException if the channel has no typed consumer
+     */
+    public void receive(OutboxMessage message) {
+        transactions.requireNone("receive()");
+        String channel = known(message.channel().orElse(""), consumers.channels(), "Channels with typed consumers");
+        consumers.fromBroker(channel, EventCodec.envelope(message));
+        consumers.report();
+    }
+
+    /**
+     * Makes a channel nack everything, as an unavailable broker does. Its events stay pending and use up no attempts.
+     *
+     * @param channel a channel of the outbox
+     */
+    public void failChannel(String channel) {
+        relay.fail(known(channel, relay.channels(), "Channels of the outbox"));
+    }
+
+    /**
+     * Ends the outage that {@link #failChannel} began.
+     *
+     * @param channel a channel of the outbox
+     */
+    public void restoreChannel(String channel) {
+        relay.restore(known(channel, relay.channels(), "Channels of the outbox"));
+    }
+
+    /** Makes the messages that wait for their {@code availableAt} due for the next {@link #relay}. */
+    public void releaseDelayed() {
+        stored.releaseDelayed();
+    }
+
+    /**
+     * Runs code in a new transaction, which commits unless the code throws or marks it for rollback.
+     *
+     * @param work the code
+     */
+    public void inTransaction(Runnable work) {
+        transactions.run(work);
+    }
+
+    /**
+     * Runs code in a new transaction, and rolls that back.
+     *
+     * @param work the code
+     */
+    public void inRolledBackTransaction(Runnable work) {
+        transactions.runAndRollBack(work);
+    }
+
+    /**
+     * Gives access to what an operator can do, such as republishing a quarantined event.
+     *
+     * @return the operations, without a role check
+     */
+    public OutboxOperations operations() {
+        return operations.as("test");
+    }
+
+    private List<OutboxMessage> read(String... tables) {
+        return transactions.outside(() -> stored.in(tables));
+    }
+
+    private static String known(String channel, Set<String> channels, String label) {
+        if (!channels.contains(channel)) {
+            throw new IllegalArgumentException(
+                    "Unknown channel '" + channel + "'. " + label + ": " + new TreeSet<>(channels) + ".");
+        }
+        return channel;
+    }
+}
