@@ -1,15 +1,11 @@
 package org.eeoutbox.examples.orders;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -20,18 +16,15 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 public class OpenOrders {
 
     private final Map<String, Set<UUID>> byCustomer = new ConcurrentHashMap<>();
-    private final Jsonb jsonb = JsonbBuilder.create();
 
     @Incoming("orders-in")
-    public void on(ConsumerRecord<String, String> event) {
-        UUID order = jsonb.fromJson(event.value(), Body.class).orderId;
-        switch (type(event)) {
-            case "order.placed" -> update(event.key(), order, true);
-            case "order.cancelled" -> update(event.key(), order, false);
-            default -> {
-                // A type that is not ours.
-            }
-        }
+    public void open(OrderPlaced event) {
+        update(event.customer(), event.orderId(), true);
+    }
+
+    @Incoming("orders-in")
+    public void close(OrderCancelled event) {
+        update(event.customer(), event.orderId(), false);
     }
 
     Set<UUID> of(String customer) {
@@ -44,14 +37,5 @@ public class OpenOrders {
             boolean changed = open ? after.add(order) : after.remove(order);
             return changed ? Set.copyOf(after) : before;
         });
-    }
-
-    private static String type(ConsumerRecord<String, String> event) {
-        return new String(event.headers().lastHeader("ce_type").value(), StandardCharsets.UTF_8);
-    }
-
-    /** The part of both events that matters here. */
-    public static class Body {
-        public UUID orderId;
     }
 }
