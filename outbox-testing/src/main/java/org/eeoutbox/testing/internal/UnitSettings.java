@@ -36,6 +36,8 @@ final class UnitSettings {
                 properties.remove(generator);
             }
         }
+        // EclipseLink would log an error for dropping from the empty database.
+        properties.replace(ACTION, "drop-and-create", "create");
         properties.putIfAbsent("eclipselink.logging.level", "WARNING");
         properties.setProperty("eclipselink.target-server", EclipseLinkTransactions.class.getName());
         properties.setProperty("eclipselink.weaving", "false");
