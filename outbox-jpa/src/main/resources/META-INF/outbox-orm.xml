@@ -4,42 +4,55 @@
 <entity-mappings xmlns="https://jakarta.ee/xml/ns/persistence/orm" version="3.0">
   <entity class="org.eeoutbox.jpa.EventRow" name="OutboxEventRow" access="FIELD" metadata-complete="true" cacheable="false">
     <table name="outbox_event"/>
+    <!-- The application's default listeners and auto-applied converters must not touch events. -->
+    <exclude-default-listeners/>
     <attributes>
       <id name="id">
         <column name="id"/>
       </id>
       <basic name="channel">
-        <column name="channel"/>
+        <column name="channel" updatable="false" length="100"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="shard">
-        <column name="shard"/>
+        <column name="shard" updatable="false"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="aggregateType">
-        <column name="aggregatetype"/>
+        <column name="aggregatetype" updatable="false" length="100"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="aggregateId">
-        <column name="aggregateid"/>
+        <column name="aggregateid" updatable="false"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="type">
-        <column name="type"/>
+        <column name="type" updatable="false"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="schemaVersion">
-        <column name="schema_version"/>
+        <column name="schema_version" updatable="false"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="sequence">
-        <column name="sequence"/>
+        <column name="sequence" updatable="false"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="contentType">
-        <column name="content_type"/>
+        <column name="content_type" updatable="false" length="100"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="headers">
-        <column name="headers"/>
+        <column name="headers" updatable="false" column-definition="text"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="payload">
-        <column name="payload"/>
+        <column name="payload" updatable="false" length="1000000000"/>
+        <convert disable-conversion="true"/>
       </basic>
       <basic name="occurredAt">
-        <column name="occurred_at"/>
+        <column name="occurred_at" updatable="false"/>
+        <!-- Hibernate rejects <convert> here if it stores zones in a column. Converters are handled at startup. -->
       </basic>
     </attributes>
   </entity>

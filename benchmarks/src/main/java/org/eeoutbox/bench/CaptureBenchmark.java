@@ -7,8 +7,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -84,14 +87,26 @@ final class CaptureBenchmark {
                     // No broker: the relay is off, but its channel is wired all the same.
                     .systemProperty("kafka.bootstrap.servers", "localhost:9092")
                     .systemProperty("outbox.relay", "off")
-                    .deploy(Path.of(arguments[4]), "/");
+                    .deploy(configured(Path.of(arguments[4]), directory, "entity"), "/entity")
+                    .deploy(configured(Path.of(arguments[4]), directory, "sql"), "/sql");
             Arrays.stream(arguments).skip(5).forEach(builder::jvmArgument);
             try (PayaraMicro server = builder.start()) {
-                server.awaitReady(server.uri().resolve("index.html"), BOOT);
+                server.awaitReady(server.uri().resolve("entity/index.html"), BOOT);
+                server.awaitReady(server.uri().resolve("sql/index.html"), BOOT);
                 new CaptureBenchmark(postgres, server, Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]))
                         .run();
             }
         }
+    }
+
+    /** A copy of the application with its own {@code outbox.capture}, so that one server runs both ways. */
+    private static Path configured(Path war, Path directory, String capture) throws IOException {
+        Path copy = Files.copy(war, directory.resolve(capture + ".war"), StandardCopyOption.REPLACE_EXISTING);
+        try (FileSystem archive = FileSystems.newFileSystem(copy)) {
+            Path config = archive.getPath("WEB-INF/classes/META-INF/microprofile-config.properties");
+            Files.writeString(config, Files.readString(config) + "\noutbox.capture=" + capture + "\n");
+        }
+        return copy;
     }
 
     private void run() throws SQLException {
@@ -127,8 +142,8 @@ final class CaptureBenchmark {
 
     /** Microseconds of one connection per transaction. */
     private double measure(Kind kind, int connections, int duration) {
-        String[] answer = get("run?kind=" + kind.path + "&events=" + kind.events + "&threads=" + connections
-                        + "&millis=" + duration)
+        String[] answer = get(kind.capture() + "/run?kind=" + kind.path + "&events=" + kind.events + "&threads="
+                        + connections + "&millis=" + duration)
                 .split(" ");
         return Double.parseDouble(answer[1]) / 1_000 * connections / Double.parseDouble(answer[0]);
     }

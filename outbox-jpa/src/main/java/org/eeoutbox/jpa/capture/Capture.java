@@ -55,6 +55,9 @@ public class Capture implements Outbox {
     private Schema schema;
 
     @Inject
+    private EntityCapture entities;
+
+    @Inject
     private RefusedEvents refusedEvents;
 
     @Inject
@@ -186,7 +189,11 @@ public class Capture implements Outbox {
     }
 
     private EventWriter writer(TransactionSql sql) {
-        return new EventWriter(sql, schema);
+        return new EventWriter(sql, schema, entities);
+    }
+
+    void prepareEntity() {
+        entities.prepare(em);
     }
 
     void early(@Observes(during = TransactionPhase.BEFORE_COMPLETION) CapturedEvents events) {

@@ -7,6 +7,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.inject.Singleton;
 import jakarta.persistence.Entity;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.jpa.payload.PayloadInspector;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -51,15 +53,32 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static StoreSettings storeSettings(OutboxExtension extension, CaptureConfig config) {
+    static EntityCapture entityCapture(CaptureConfig config, Schema schema) {
+        return new EntityCapture(config.mode(), schema);
+    }
+
+    /**
+     * A unit that generates its own tables gets the outbox's too, unless outbox.schema says otherwise. EclipseLink may
+     * generate as late as the unit's first use, so that use must precede the check of the tables.
+     */
+    @Produces
+    @Singleton
+    static StoreSettings storeSettings(OutboxExtension extension, CaptureConfig config, Capture capture) {
+        PersistenceUnit unit = extension.persistenceUnit();
+        boolean create = unit.generatesTables()
+                && ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class))
+                        .getOptionalValue("outbox.schema", String.class)
+                        .isEmpty();
+        Runnable firstUse = () -> ifAvailable(() -> capture.checkUnit(unit));
         return new StoreSettings(
-                extension.persistenceUnit().dataSource(),
+                unit.dataSource(),
                 config.channels(),
                 config.shards(),
-                config.schema(),
+                create ? Schema.Mode.CREATE : config.schema(),
                 config.retention(),
                 config.tables(),
-                extension.reader());
+                extension.reader(),
+                unit.generatesTables() ? Optional.of(firstUse) : Optional.empty());
     }
 
     /**
@@ -72,12 +91,21 @@ public class CaptureBeans {
             OutboxExtension extension,
             Capture capture) {
         extension.serve(capture);
+        ifAvailable(() -> capture.checkUnit(extension.persistenceUnit()));
+    }
+
+    /** Right after the check of the tables. If the database is unavailable, the first event does this. */
+    void prepareEntity(@Observes @Priority(ObserverMethod.DEFAULT_PRIORITY + 1) Startup startup, Capture capture) {
+        ifAvailable(capture::prepareEntity);
+    }
+
+    private static void ifAvailable(Runnable useOfUnit) {
         try {
-            capture.checkUnit(extension.persistenceUnit());
+            useOfUnit.run();
         } catch (OutboxConfigurationException e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The persistence unit of the outbox cannot be looked at yet.", e);
+            LOG.log(System.Logger.Level.DEBUG, "The persistence unit of the outbox is not available yet.", e);
         }
     }
 

@@ -20,6 +20,7 @@ import org.eeoutbox.spi.Channels;
  * @param schema what to do when tables are missing
  * @param retention how long rows are kept that nobody waits for
  * @param tables what the tables are called
+ * @param mode how events are written
  */
 record CaptureConfig(
         String defaultChannel,
@@ -28,7 +29,8 @@ record CaptureConfig(
         int maxPayloadBytes,
         Schema.Mode schema,
         RetentionPeriods retention,
-        TableNames tables) {
+        TableNames tables,
+        EntityCapture.Mode mode) {
 
     static CaptureConfig read(Config config, Set<String> channelsOfTypes) {
         Set<String> channels = new TreeSet<>(channelsOfTypes);
@@ -45,7 +47,8 @@ record CaptureConfig(
                         reader.duration("outbox.retention", Duration.ofDays(1)),
                         reader.duration("outbox.audit.retention", Duration.ofDays(365)),
                         reader.duration("outbox.inbox.retention", Duration.ofDays(14))),
-                tables(config));
+                tables(config),
+                reader.choice("outbox.capture", EntityCapture.Mode.ENTITY, "'entity' or 'sql'"));
     }
 
     private static TableNames tables(Config config) {

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.capture;
 
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;
@@ -29,31 +31,50 @@ final class EventWriter {
     /** MariaDB takes statements of up to 16 MB unless it is told otherwise, and the text of a payload may need escapes. */
     private static final int BYTES_PER_STATEMENT = 4_000_000;
 
-    private static final String COLUMNS = "channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-            + " content_type, occurred_at, headers, payload, sequence";
+    private static final String INSERT = "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ")";
+    private static final String INSERT_DELAYED =
+            "INSERT INTO outbox_waiting (" + EventColumns.CAPTURED + ", available_at, reason)";
 
-    private static final String INSERT = "INSERT INTO outbox_event (" + COLUMNS + ")";
-    private static final String INSERT_DELAYED = "INSERT INTO outbox_waiting (" + COLUMNS + ", available_at, reason)";
-
+    private final CallerSql verbatim;
     private final CallerSql sql;
     private final CaptureDialect dialect;
+    private final EntityCapture entities;
 
+    /** A writer that uses statements only. */
     EventWriter(TransactionSql sql, Schema schema) {
-        this.sql = schema.captureContext().through(sql);
-        this.dialect = schema.dialect();
+        this(sql, schema, new EntityCapture(EntityCapture.Mode.SQL, schema));
     }
 
-    /**
-     * Writes by statements of its own, which share nothing with the provider's flush: that sends the rows of one flush in
-     * any order (EclipseLink), and a second flush repeats them (EclipseLink) or does not come (all).
-     */
+    EventWriter(TransactionSql sql, Schema schema, EntityCapture entities) {
+        this.verbatim = sql;
+        this.sql = schema.captureContext().through(sql);
+        this.dialect = schema.dialect();
+        this.entities = entities;
+    }
+
+    /** Writes entities where they fit, and statements otherwise. Flushes, so it must precede the provider's own flush. */
+    void persist(EntityManager em, List<PendingEvent> events) {
+        if (entities.accepts(em, verbatim, events)) {
+            explainConflict(() -> entities.persist(em, events, drawSequences(events)));
+        } else {
+            write(events);
+        }
+    }
+
+    /** Writes statements, which need no flush and so work at any point of the commit. */
     void write(List<PendingEvent> events) {
-        try {
+        explainConflict(() -> {
             if (events.size() == 1 && events.get(0).message().ordered()) {
                 insertCounted(events.get(0));
             } else {
                 insert(events, drawSequences(events));
             }
+        });
+    }
+
+    private static void explainConflict(Runnable writing) {
+        try {
+            writing.run();
         } catch (PersistenceException e) {
             if (SqlErrors.isConflict(e)) {
                 throw new OutboxCaptureException(

@@ -7,13 +7,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.provider.GenerationSettings;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -24,18 +23,12 @@ import org.xml.sax.SAXException;
  *
  * @param name the unit's name
  * @param dataSource the JNDI name of its JTA data source; the platform's default if it names none
+ * @param generatesTables whether the provider creates or drops the tables of entities
  */
-record PersistenceUnit(String name, String dataSource) {
+record PersistenceUnit(String name, String dataSource, boolean generatesTables) {
 
     private static final String MAPPING_FILE = "META-INF/outbox-orm.xml";
     private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
-    private static final Set<String> GENERATORS = Set.of(
-            "jakarta.persistence.schema-generation.database.action",
-            // Hibernate still reads it.
-            "javax.persistence.schema-generation.database.action",
-            "hibernate.hbm2ddl.auto",
-            "eclipselink.ddl-generation");
-    private static final Set<String> HARMLESS = Set.of("none", "validate");
 
     /** Finds the one unit that includes the outbox's mapping file, and checks that it can serve. */
     static PersistenceUnit find(ClassLoader loader) {
@@ -71,31 +64,11 @@ record PersistenceUnit(String name, String dataSource) {
             throw new OutboxConfigurationException("The persistence unit '" + name + "' is RESOURCE_LOCAL; the outbox"
                     + " needs a unit with transaction-type=\"JTA\".");
         }
-        Map<String, String> properties = properties(unit);
-        for (String key : GENERATORS) {
-            String action = properties.getOrDefault(key, "none").strip().toLowerCase(Locale.ROOT);
-            if (!HARMLESS.contains(action) && !byScriptOnly(key, properties)) {
-                throw new OutboxConfigurationException("The persistence unit '" + name + "' sets " + key + "=" + action
-                        + ", by which the provider would create or drop the outbox tables in a form of its own. Use"
-                        + " scripts (jakarta.persistence.schema-generation.create-source=script), or remove it.");
-            }
-        }
         List<String> sources = texts(unit, "jta-data-source");
-        return new PersistenceUnit(name, sources.isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0));
-    }
-
-    private static boolean byScriptOnly(String key, Map<String, String> properties) {
-        String generation = "jakarta.persistence.schema-generation.";
-        boolean create = properties.containsKey(generation + "create-script-source")
-                && properties
-                        .getOrDefault(generation + "create-source", "script")
-                        .equals("script");
-        boolean drop = !properties.get(key).contains("drop")
-                || properties.containsKey(generation + "drop-script-source")
-                        && properties
-                                .getOrDefault(generation + "drop-source", "script")
-                                .equals("script");
-        return key.startsWith(generation) && create && drop;
+        return new PersistenceUnit(
+                name,
+                sources.isEmpty() || sources.get(0).isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0),
+                new GenerationSettings(properties(unit)).generatesTables());
     }
 
     private static Element parse(URL url) throws IOException, SAXException, ParserConfigurationException {

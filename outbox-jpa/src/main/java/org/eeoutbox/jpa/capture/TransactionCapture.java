@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxCaptureException;
@@ -94,15 +95,15 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         int rounds = 0;
         do {
             rounds = flushUntilNothingNewIsFired(rounds);
-            write(TransactionSql::early);
+            write(pending -> writer.apply(TransactionSql.early(em)).persist(em, pending));
         } while (written < events.size());
     }
 
     /** No Error may come out: on Payara it would leave the transaction open. */
-    private void write(Function<EntityManager, TransactionSql> how) {
+    private void write(Consumer<List<PendingEvent>> how) {
         int fired = events.size();
         try {
-            writer.apply(how.apply(em)).write(List.copyOf(events.subList(written, fired)));
+            how.accept(List.copyOf(events.subList(written, fired)));
         } catch (OutboxCaptureException e) {
             throw e;
         } catch (Exception | Error e) {
@@ -141,7 +142,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         if (written == events.size() || registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK) {
             return;
         }
-        write(TransactionSql::late);
+        write(pending -> writer.apply(TransactionSql.late(em)).write(pending));
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.dialect;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,26 @@ public interface CaptureDialect {
     /** Converts a text parameter such as 2026-01-31T12:00:00Z to a time column's type. */
     default String instantParameter() {
         return "CAST(? AS timestamp with time zone)";
+    }
+
+    /** Whether ids are stored in a UUID type; otherwise they are 16 bytes. */
+    default boolean hasUuidType() {
+        return true;
+    }
+
+    /** Whether times are stored in a type with a zone; otherwise they are local times in UTC. */
+    default boolean hasZonedTimeType() {
+        return true;
+    }
+
+    /** A time in a form that a JPA provider binds without shifting it. Text is safest, where the database converts it. */
+    default Object entityTime(Instant time) {
+        return hasZonedTimeType() ? time.toString() : time.toString().replace("Z", "");
+    }
+
+    /** A query, to be sent verbatim, for the schema to which an unqualified outbox_event refers. */
+    default String eventSchemaQuery() {
+        return "SELECT SCHEMA()";
     }
 
     /** What to change in the set-up of the application's connections, if anything. */

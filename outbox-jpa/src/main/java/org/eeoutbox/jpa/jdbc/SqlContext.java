@@ -45,7 +45,8 @@ public final class SqlContext {
         };
     }
 
-    private String text(String sql) {
+    /** The text to prepare for a portable statement. */
+    public String text(String sql) {
         if (sql.length() > MAX_CACHED_LENGTH) {
             return syntax.text(names, sql);
         }

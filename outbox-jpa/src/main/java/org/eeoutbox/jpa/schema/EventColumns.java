@@ -10,5 +10,9 @@ public final class EventColumns {
     /** The same, of a table with the alias {@code e}. */
     public static final String OF_E = "e." + ALL.replace(", ", ", e.");
 
+    /** Those that capture writes and the entity maps. */
+    public static final String CAPTURED = "channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+            + " content_type, occurred_at, headers, payload, sequence";
+
     private EventColumns() {}
 }

@@ -41,6 +41,7 @@ public final class Schema {
             Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
     private final Mode mode;
     private final TableNames names;
+    private final Optional<Runnable> generation;
     private volatile Dialect dialect;
     private volatile Origin origin;
     private volatile Tenancy tenancy;
@@ -59,6 +60,16 @@ public final class Schema {
      * @param names what the tables are called
      */
     public Schema(DataSource dataSource, Mode mode, TableNames names) {
+        this(dataSource, mode, names, Optional.empty());
+    }
+
+    /**
+     * The same for a persistence unit that may generate tables.
+     *
+     * @param generation present if it does; makes the provider do so now, unless it already has
+     */
+    public Schema(DataSource dataSource, Mode mode, TableNames names, Optional<Runnable> generation) {
+        this.generation = generation;
         this.dataSource = dataSource;
         this.mode = mode;
         this.names = names;
@@ -103,10 +114,14 @@ public final class Schema {
     }
 
     private Dialect look() {
+        generation.ifPresent(Runnable::run);
         try (Connection connection = dataSource.getConnection()) {
             Dialect candidate = Dialect.of(connection);
-            Optional<String> problem =
-                    new Migrations(connection, candidate, names).check(mode == Mode.CREATE, otherwise());
+            Migrations migrations = new Migrations(connection, candidate, names);
+            if (generation.isPresent()) {
+                migrations.undoGeneration();
+            }
+            Optional<String> problem = migrations.check(mode == Mode.CREATE, otherwise());
             if (problem.isPresent()) {
                 throw mode == Mode.AWAIT
                         ? new OutboxStoreException(problem.get())
@@ -120,6 +135,12 @@ public final class Schema {
         } catch (SQLException e) {
             throw unreachable(e);
         }
+    }
+
+    /** The schema in which the tables were found at startup. */
+    public String home() {
+        dialect();
+        return tenancy.home();
     }
 
     /** How statements reach the tables; throws as {@link #dialect()} does. */

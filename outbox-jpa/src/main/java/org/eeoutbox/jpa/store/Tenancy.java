@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * may be stored with the tenant.
  */
 @NullMarked
-record Tenancy(SqlContext relay, SqlContext capture, SqlContext inbox) {
+record Tenancy(String home, SqlContext relay, SqlContext capture, SqlContext inbox) {
 
     private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
 
@@ -28,7 +28,7 @@ record Tenancy(SqlContext relay, SqlContext capture, SqlContext inbox) {
             throws SQLException {
         SqlContext configured = new SqlContext(dialect, names);
         if (names.schema() != null) {
-            return new Tenancy(configured, configured, configured);
+            return new Tenancy(names.schema(), configured, configured, configured);
         }
         String home = dialect.schemaOf(connection, names.value("outbox_event"));
         // A schema whose name cannot be quoted, or that has only some of the tables, cannot be named in statements.
@@ -49,7 +49,7 @@ record Tenancy(SqlContext relay, SqlContext capture, SqlContext inbox) {
                             + " connection's current schema, but this application publishes only those in '" + home
                             + "'. Run a relay for every schema, or set " + TableNames.SCHEMA_KEY
                             + " to use one outbox.");
-            return new Tenancy(relay, configured, configured);
+            return new Tenancy(home, relay, configured, configured);
         }
         if (others.containsValue(List.of())) {
             LOG.log(
@@ -58,7 +58,7 @@ record Tenancy(SqlContext relay, SqlContext capture, SqlContext inbox) {
                             + " New events are stored in '" + home + "'; rows in those tables are neither published nor"
                             + " removed. See \"Schema per tenant\" in docs/databases.md.");
         }
-        return new Tenancy(relay, relay, configured);
+        return new Tenancy(home, relay, relay, configured);
     }
 
     /** The other readable outboxes in the database, each with the channels that were registered there. */

@@ -15,6 +15,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.Retention;
@@ -39,7 +40,11 @@ public class StoreBeans {
     @Produces
     @Singleton
     static Schema schema(StoreSettings config) {
-        return new Schema(dataSource("jta-data-source", config.dataSource()), config.schema(), config.tables());
+        return new Schema(
+                dataSource("jta-data-source", config.dataSource()),
+                config.schema(),
+                config.tables(),
+                config.generation());
     }
 
     @Produces
@@ -90,7 +95,7 @@ public class StoreBeans {
     private static Optional<DataSource> ownRelaySource() {
         Config config = ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class));
         String key = "outbox.relay.datasource";
-        return config.getOptionalValue(key, String.class).map(name -> dataSource(key, name));
+        return new ConfigReader(config).text(key).map(name -> dataSource(key, name));
     }
 
     private static DataSource dataSource(String origin, String name) {
@@ -122,7 +127,7 @@ public class StoreBeans {
             ownRelaySource().ifPresent(schema::requireSame);
             schema.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
         } catch (OutboxStoreException e) {
-            LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will look again.", e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will retry.", e.getMessage());
         }
     }
 }

@@ -17,4 +17,5 @@ public record StoreSettings(
         Schema.Mode schema,
         RetentionPeriods retention,
         TableNames tables,
-        Optional<ReaderSettings> reader) {}
+        Optional<ReaderSettings> reader,
+        Optional<Runnable> generation) {}

@@ -28,7 +28,8 @@ class CaptureConfigTest {
                         1_000_000,
                         Schema.Mode.VALIDATE,
                         new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(365), Duration.ofDays(14)),
-                        TableNames.DEFAULT));
+                        TableNames.DEFAULT,
+                        EntityCapture.Mode.ENTITY));
     }
 
     @Test
@@ -52,12 +53,18 @@ class CaptureConfigTest {
                         2000,
                         Schema.Mode.CREATE,
                         new RetentionPeriods(Duration.ofHours(6), Duration.ofDays(90), Duration.ofDays(30)),
-                        new TableNames("Sales", "Order ")));
+                        new TableNames("Sales", "Order "),
+                        EntityCapture.Mode.ENTITY));
     }
 
     @Test
     void tablesMayBeMadeByTheApplication() {
         assertThat(read(Map.of("outbox.schema", "await")).schema()).isEqualTo(Schema.Mode.AWAIT);
+    }
+
+    @Test
+    void statementsCanBeChosen() {
+        assertThat(read(Map.of("outbox.capture", "sql")).mode()).isEqualTo(EntityCapture.Mode.SQL);
     }
 
     @Test
@@ -68,6 +75,7 @@ class CaptureConfigTest {
 
     @ParameterizedTest
     @CsvSource({
+        "outbox.capture,jdbc",
         "outbox.shards,0",
         "outbox.shards,257",
         "outbox.shards,eight",

@@ -25,7 +25,7 @@ class PersistenceUnitTest {
     void isTheUnitThatIncludesTheMappingFile() throws IOException {
         PersistenceUnit unit =
                 find(unit("a", "", "") + unit("b", "", "<jta-data-source>jdbc/b</jta-data-source>" + MAPPING));
-        assertThat(unit).isEqualTo(new PersistenceUnit("b", "jdbc/b"));
+        assertThat(unit).isEqualTo(new PersistenceUnit("b", "jdbc/b", false));
     }
 
     @Test
@@ -52,8 +52,11 @@ class PersistenceUnitTest {
         "hibernate.hbm2ddl.auto,update",
         "eclipselink.ddl-generation,create-tables"
     })
-    void isRefusedWhenTheProviderWouldMakeTheTables(String key, String value) {
-        refused(unit("a", "", MAPPING + properties(key, value)), key);
+    void knowsWhenTheProviderGeneratesTables(String key, String value) throws IOException {
+        assertThat(find(unit("a", "", MAPPING + properties(key, value))).generatesTables())
+                .isTrue();
+        assertThat(find(unit("a", "", MAPPING + properties(key, " None"))).generatesTables())
+                .isFalse();
     }
 
     @Test
@@ -69,6 +72,7 @@ class PersistenceUnitTest {
                                 generation + "create-script-source",
                                 "create.sql"));
         assertThat(find(xml).name()).isEqualTo("a");
+        assertThat(find(xml).generatesTables()).isFalse();
     }
 
     private void refused(String units, String says) {

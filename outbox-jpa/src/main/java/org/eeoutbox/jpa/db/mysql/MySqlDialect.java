@@ -60,6 +60,11 @@ public final class MySqlDialect extends InnoDbDialect {
     }
 
     @Override
+    public boolean hasUuidType() {
+        return false;
+    }
+
+    @Override
     public String uuidParameter() {
         return "UUID_TO_BIN(?)";
     }

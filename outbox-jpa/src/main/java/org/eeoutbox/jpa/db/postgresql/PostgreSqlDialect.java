@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.db.postgresql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -190,6 +191,17 @@ public final class PostgreSqlDialect implements Dialect {
         String query = "SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
                 + " WHERE c.oid = to_regclass(quote_ident(?))";
         return Sql.verbatim(connection).strings(query, table).get(0);
+    }
+
+    @Override
+    public Object entityTime(Instant time) {
+        return parameter(time);
+    }
+
+    @Override
+    public String eventSchemaQuery() {
+        return "SELECT CAST(nspname AS text) FROM pg_namespace"
+                + " WHERE oid = (SELECT relnamespace FROM pg_class WHERE oid = to_regclass('outbox_event'))";
     }
 
     @Override

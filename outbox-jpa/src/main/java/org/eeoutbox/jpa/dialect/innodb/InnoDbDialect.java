@@ -3,11 +3,15 @@ package org.eeoutbox.jpa.dialect.innodb;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.GregorianCalendar;
 import java.util.List;
+import java.util.Locale;
+import java.util.TimeZone;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +52,15 @@ public abstract class InnoDbDialect implements Dialect {
 
     @Override
     public @Nullable Instant instant(ResultSet row, int column) throws SQLException {
-        LocalDateTime utc = row.getObject(column, LocalDateTime.class);
-        return utc == null ? null : utc.toInstant(ZoneOffset.UTC);
+        // MariaDB's driver moves a LocalDateTime that falls into the JVM zone's daylight saving gap.
+        Timestamp time =
+                row.getTimestamp(column, new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT));
+        return time == null ? null : time.toInstant();
+    }
+
+    @Override
+    public boolean hasZonedTimeType() {
+        return false;
     }
 
     @Override

@@ -29,9 +29,6 @@ class DeploymentErrorsIT {
     private static final Map<String, WebArchive> APPLICATIONS = new LinkedHashMap<>();
     private static final String MAPPING = "<mapping-file>META-INF/outbox-orm.xml</mapping-file>";
 
-    private static final String GENERATION = "<properties><property name='"
-            + "jakarta.persistence.schema-generation.database.action' value='drop-and-create'/></properties>";
-
     private static Postgres postgres;
     private static Deployments server;
 
@@ -42,7 +39,6 @@ class DeploymentErrorsIT {
                 Postgres.builder().config("wal_level", "logical").fsync(false).start();
         JdbcResource[] resources = {
             Schemas.tables(postgres, "sound"),
-            Schemas.tables(postgres, "generated"),
             Schemas.empty(postgres, "tables"),
             Schemas.tables(postgres, "no_index", "DROP INDEX outbox_event_claim"),
             Schemas.tables(postgres, "older", "DELETE FROM outbox_schema WHERE version > 1"),
@@ -111,7 +107,6 @@ class DeploymentErrorsIT {
 
     private static void addUnits() {
         add("local", capture(unit("sound", MAPPING).replace("name=", "transaction-type='RESOURCE_LOCAL' name=")));
-        add("generation", capture(unit("generated", MAPPING + GENERATION)));
         add("nounit", capture(unit("sound", "")));
         add("twounits", capture(unit("sound", MAPPING) + unit("shards", MAPPING)));
         add("unmapped", capture(unit("sound", MAPPING) + unit("shards", "")));
@@ -136,11 +131,10 @@ class DeploymentErrorsIT {
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
             tables     | The database lacks outbox_schema, outbox_event,
-            index      | The database lacks outbox_event_claim. Make them as they stand in META-INF/outbox/ddl
+            index      | The database lacks outbox_event_claim. Create them as defined in META-INF/outbox/ddl
             source     | outbox.relay.datasource leads to another outbox than the persistence unit's data source, or to none
             older      | The outbox tables have schema version 1; this release needs 2
             shards     | The channel 'orders' has 4 shards in the database, and outbox.shards is 8
-            generation | 'of-generated' sets jakarta.persistence.schema-generation.database.action=drop-and-create
             noslot     | 'outbox.external.slot' is ''; with 'outbox.relay=external' it must be the name of the replication slot
             relay      | 'outbox.relay' is 'on'; it must be 'polling', 'off' or 'external'.
             nounit     | No persistence unit of the application includes the outbox

@@ -24,6 +24,7 @@ class PersistenceSetupIT {
 
     private static final String PLAIN = "jdbc/plain";
     private static final String XA = "jdbc/xa";
+    private static final String GENERATED = "jdbc/generated";
 
     private static Postgres postgres;
     private static Deployments server;
@@ -39,8 +40,15 @@ class PersistenceSetupIT {
         applications.put("xa", war(XA, outboxUnit("main", XA), ""));
         applications.put("several", war(PLAIN, outboxUnit("main", PLAIN) + unit("other", PLAIN), reference("main")));
         applications.put("wrong", war(PLAIN, outboxUnit("main", PLAIN) + unit("other", PLAIN), reference("other")));
+        String generating = outboxUnit("main", GENERATED)
+                .replace(
+                        "<properties>",
+                        "<properties><property value='drop-and-create'"
+                                + " name='jakarta.persistence.schema-generation.database.action'/>");
+        applications.put("generated", war(GENERATED, generating, ""));
         server = Deployments.start(
                 applications,
+                Schemas.tables(postgres, "generated"),
                 Schemas.resource(postgres, "plain", "PGSimpleDataSource"),
                 Schemas.resource(postgres, "xa", "PGXADataSource"));
     }
@@ -67,6 +75,13 @@ class PersistenceSetupIT {
     void theRelayCanUseTheApplicationsDataSource(String context) {
         server.get(context + "/setup?how=managed");
         assertThat(server.get(context + "/setup?how=relay")).isEqualTo("true true");
+    }
+
+    @Test
+    void aTableThatSchemaGenerationDroppedIsCreatedAgainWithAWarning() {
+        assertThat(server.get("generated/setup?how=managed")).isEqualTo("things 1, events 1");
+        assertThat(server.get("generated/setup?how=relay")).isEqualTo("true true");
+        assertThat(server.log()).contains("OUTBOX-141");
     }
 
     @Test

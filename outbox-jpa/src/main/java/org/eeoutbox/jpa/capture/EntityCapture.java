@@ -1,0 +1,72 @@
+package org.eeoutbox.jpa.capture;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.metamodel.Metamodel;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.provider.EntityMapping;
+import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.Schema;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the events of an ordinary transaction as {@link EventRow} entities. Thread-safe. */
+@NullMarked
+final class EntityCapture {
+
+    /** The values of {@code outbox.capture}. */
+    enum Mode {
+        ENTITY,
+        SQL
+    }
+
+    /** Each entity costs a round trip and a dirty check of the persistence context; one statement takes 100 rows. */
+    private static final int MAX_EVENTS = 4;
+
+    /** A server may start a unit more than once: Open Liberty does for each component that resolves its data source. */
+    private final Map<Metamodel, EntityMapping> mappings = new ConcurrentHashMap<>();
+
+    private final Mode mode;
+    private final Schema schema;
+
+    EntityCapture(Mode mode, Schema schema) {
+        this.mode = mode;
+        this.schema = schema;
+    }
+
+    /** Adapts the mapping at the first call. JPQL queries need that in either mode. */
+    EntityMapping prepare(EntityManager em) {
+        // May wait for the database, which must not happen under the map's lock.
+        schema.dialect();
+        return mappings.computeIfAbsent(em.getMetamodel(), unit -> EntityMapping.of(em, schema));
+    }
+
+    boolean accepts(EntityManager em, CallerSql transaction, List<PendingEvent> events) {
+        EntityMapping mapping = prepare(em);
+        return mode == Mode.ENTITY
+                && schema.names().areDefault()
+                && events.size() <= MAX_EVENTS
+                && events.stream().noneMatch(PendingEvent::isDelayed)
+                && mapping.canPersist(transaction);
+    }
+
+    /** Flushes each row, because positions follow the order of the INSERTs and a provider may reorder those of one flush. */
+    void persist(EntityManager em, List<PendingEvent> events, Map<PendingEvent, Long> sequences) {
+        for (PendingEvent event : events) {
+            EventRow row = new EventRow(
+                    event.id(),
+                    event.message(),
+                    Headers.toColumn(event.headers()),
+                    event.shard(),
+                    sequences.get(event),
+                    event.occurredAt().truncatedTo(ChronoUnit.MICROS));
+            em.persist(row);
+            em.flush();
+            // An extended persistence context would keep every payload.
+            em.detach(row);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.eeoutbox.jpa.provider;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.sql.Timestamp;
+import java.sql.Types;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.store.Schema;
+
+/**
+ * Adapts EclipseLink's descriptor of the entity to the database, which one mapping file for all databases cannot do.
+ * Calls EclipseLink's public API by reflection, because Open Liberty hides those classes from applications.
+ */
+final class EclipseLinkMapping {
+
+    private final Object descriptor;
+
+    private EclipseLinkMapping(Object descriptor) {
+        this.descriptor = descriptor;
+    }
+
+    static EntityMapping adapt(Object entityManager, Schema schema) throws ReflectiveOperationException {
+        Object session = get(entityManager, "getDatabaseSession");
+        EclipseLinkMapping entity = new EclipseLinkMapping(call(session, "getDescriptor", Class.class, EventRow.class));
+        Dialect dialect = schema.dialect();
+        if (!dialect.hasUuidType()) {
+            entity.storeIdAsBytes(dialect);
+        }
+        entity.storeTimeInUtc(dialect);
+        entity.insertInto(schema);
+        return transaction -> true;
+    }
+
+    /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */
+    private void insertInto(Schema schema) throws ReflectiveOperationException {
+        String values = "#" + EventColumns.CAPTURED.replace(", ", ", #");
+        if (schema.dialect().hasUuidType()) {
+            // Some versions bind a UUID as text.
+            values = values.replace("#id", schema.dialect().uuidParameter().replace("?", "#id"));
+        }
+        String insert = "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") VALUES (" + values + ")";
+        call(
+                get(descriptor, "getQueryManager"),
+                "setInsertSQLString",
+                String.class,
+                schema.captureContext().text(insert));
+    }
+
+    private void storeIdAsBytes(Dialect dialect) throws ReflectiveOperationException {
+        convert("id", byte[].class, dialect::parameter, EclipseLinkMapping::readUuid);
+        // Keys bypass the converter, and EclipseLink cannot convert between bytes and UUID by itself.
+        call(get(descriptor, "getObjectBuilder"), "setPrimaryKeyClassifications", List.class, List.of(Object.class));
+        // Only this kind of key compares arrays by content.
+        Class<?> keys = descriptor.getClass().getMethod("getCacheKeyType").getReturnType();
+        call(descriptor, "setCacheKeyType", keys, keys.getField("CACHE_ID").get(null));
+    }
+
+    private void storeTimeInUtc(Dialect dialect) throws ReflectiveOperationException {
+        Object mapping = convert(
+                "occurredAt",
+                dialect.entityTime(Instant.EPOCH).getClass(),
+                value -> value instanceof OffsetDateTime time ? dialect.entityTime(time.toInstant()) : value,
+                column -> readTime(column, dialect.hasZonedTimeType()));
+        if (!dialect.hasZonedTimeType()) {
+            call(mapping, "setFieldType", int.class, Types.VARCHAR);
+        }
+    }
+
+    /** Replaces the converter of an attribute, and returns the attribute's mapping. */
+    private Object convert(String attribute, Class<?> bound, UnaryOperator<Object> write, UnaryOperator<Object> read)
+            throws ReflectiveOperationException {
+        Object mapping = call(descriptor, "getMappingForAttributeName", String.class, attribute);
+        Class<?> type = mapping.getClass().getMethod("getConverter").getReturnType();
+        InvocationHandler converter = (self, method, arguments) -> switch (method.getName()) {
+            case "convertObjectValueToDataValue" -> arguments[0] == null ? null : write.apply(arguments[0]);
+            case "convertDataValueToObjectValue" -> arguments[0] == null ? null : read.apply(arguments[0]);
+            case "isMutable" -> false;
+            case "initialize" -> null;
+            default -> method.invoke(this, arguments);
+        };
+        call(
+                mapping,
+                "setConverter",
+                type,
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, converter));
+        call(mapping, "setFieldClassification", Class.class, bound);
+        return mapping;
+    }
+
+    private static Object readUuid(Object column) {
+        if (column instanceof byte[] bytes) {
+            ByteBuffer buffer = ByteBuffer.wrap(bytes);
+            return new UUID(buffer.getLong(), buffer.getLong());
+        }
+        return column;
+    }
+
+    private static Object readTime(Object column, boolean zoned) {
+        if (!zoned) {
+            return LocalDateTime.parse(column.toString().replace(' ', 'T')).atOffset(ZoneOffset.UTC);
+        }
+        return column instanceof Timestamp time
+                ? time.toInstant().atOffset(ZoneOffset.UTC)
+                : OffsetDateTime.parse(column.toString());
+    }
+
+    private static Object get(Object target, String method) throws ReflectiveOperationException {
+        return target.getClass().getMethod(method).invoke(target);
+    }
+
+    private static Object call(Object target, String method, Class<?> parameter, Object argument)
+            throws ReflectiveOperationException {
+        return target.getClass().getMethod(method, parameter).invoke(target, argument);
+    }
+}
