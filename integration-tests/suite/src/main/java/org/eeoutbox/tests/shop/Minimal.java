@@ -3,6 +3,7 @@ package org.eeoutbox.tests.shop;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Produces;
@@ -12,11 +13,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.EventHeader;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
@@ -42,6 +46,21 @@ final class Minimal {
             @AggregateId String orderId,
             @Sensitive @JsonProperty("account") String iban,
             Instant paidAt) {}
+
+    @Outboxed(aggregate = "order", type = "order.refunded", channel = "local-minimal")
+    public record Refunded(
+            @AggregateId OrderId orderId,
+            @Sensitive @JsonProperty("account") String iban) {}
+
+    @ApplicationScoped
+    public static class Refunds {
+        static final Map<Refunded, EventMetadata> RECEIVED = new ConcurrentHashMap<>();
+
+        @Incoming("local-minimal")
+        public void on(Refunded event, EventMetadata metadata) {
+            RECEIVED.put(event, metadata);
+        }
+    }
 
     @Dependent
     static class Mapper {

@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
@@ -64,7 +66,8 @@ class MinimalConfigurationIT {
             outbox.retention=7d
             outbox.payload.max-bytes=1MB
             outbox.health.max-age=OFF
-            mp.config.profile=dev""";
+            mp.config.profile=dev
+            """;
 
     @Inject
     Event<Object> events;
@@ -116,6 +119,22 @@ class MinimalConfigurationIT {
         assertThat(AesGcmProtector.withKeys(KEYS).reveal(arrived.value()))
                 .asString(StandardCharsets.UTF_8)
                 .contains("\"account\":\"s3cret-marker\"", "\"paid_at\":\"1970-01-01T00:00:00Z\"");
+    }
+
+    @Test
+    void jacksonReadsForATypedConsumer() throws Exception {
+        var event = new Minimal.Refunded(new Minimal.OrderId(UUID.randomUUID()), "s3cret-marker");
+
+        transaction.begin();
+        events.fire(event);
+        transaction.commit();
+
+        await().atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertThat(Minimal.Refunds.RECEIVED)
+                        .hasEntrySatisfying(
+                                event,
+                                metadata ->
+                                        assertThat(metadata.attribute("tenant")).hasValue("Müller")));
     }
 
     @Test

@@ -24,16 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores what servers lose of a {@code microprofile-config.properties} that starts with a byte order mark: the first
- * key in UTF-8, all keys in UTF-16. Files without the mark add no source.
+ * key in UTF-8, all keys in UTF-16. Also strips the name of the profile, which Payara takes with a trailing blank.
+ * Other files add no source.
  */
-public final class BomConfigSources implements ConfigSourceProvider {
+public final class PropertiesRepairs implements ConfigSourceProvider {
 
     private static final String BOM = "\uFEFF";
     private static final List<Charset> CHARSETS =
             List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
 
     /** For the service loader. */
-    public BomConfigSources() {}
+    public PropertiesRepairs() {}
 
     @Override
     public List<ConfigSource> getConfigSources(ClassLoader loader) {
@@ -47,13 +48,14 @@ public final class BomConfigSources implements ConfigSourceProvider {
         Stream<PropertiesFile> ofProfiles =
                 ConfigReader.profiles(profiles).flatMap(profile -> files(loader, "-" + profile).stream());
         return Stream.concat(
-                        files.stream().flatMap(file -> file.lost(false)), ofProfiles.flatMap(file -> file.lost(true)))
+                        files.stream().flatMap(file -> Stream.concat(file.lost(false), file.strippedProfile())),
+                        ofProfiles.flatMap(file -> file.lost(true)))
                 .toList();
     }
 
     private static List<PropertiesFile> files(ClassLoader loader, String suffix) {
         return loader.resources("META-INF/microprofile-config" + suffix + ".properties")
-                .map(BomConfigSources::read)
+                .map(PropertiesRepairs::read)
                 .toList();
     }
 
@@ -85,6 +87,18 @@ public final class BomConfigSources implements ConfigSourceProvider {
 
     private record PropertiesFile(String name, Map<String, String> intended, Set<String> seenByServer) {
 
+        Stream<ConfigSource> strippedProfile() {
+            return Stream.ofNullable(intended.get(Config.PROFILE))
+                    .filter(profile -> !profile.equals(profile.strip()))
+                    .map(profile -> new Source(name, ordinal() + 2, Map.of(Config.PROFILE, profile.strip())));
+        }
+
+        private int ordinal() {
+            String given =
+                    intended.getOrDefault(ConfigSource.CONFIG_ORDINAL, "").strip();
+            return given.matches("-?\\d{1,9}") ? Integer.parseInt(given) : ConfigSource.DEFAULT_ORDINAL;
+        }
+
         /** Ranks just below the file, so that its profiled keys still win, or just above if it has such keys itself. */
         Stream<ConfigSource> lost(boolean ofProfile) {
             Map<String, String> lost = new HashMap<>(intended);
@@ -93,9 +107,7 @@ public final class BomConfigSources implements ConfigSourceProvider {
                 return Stream.empty();
             }
             boolean profiled = ofProfile || lost.keySet().stream().anyMatch(key -> key.startsWith("%"));
-            String given =
-                    intended.getOrDefault(ConfigSource.CONFIG_ORDINAL, "").strip();
-            int ordinal = given.matches("-?\\d{1,9}") ? Integer.parseInt(given) : ConfigSource.DEFAULT_ORDINAL;
+            int ordinal = ordinal();
             return Stream.of(
                     lost.containsKey(ConfigSource.CONFIG_ORDINAL)
                             ? new Source(name, ordinal, intended)
@@ -117,7 +129,7 @@ public final class BomConfigSources implements ConfigSourceProvider {
 
         @Override
         public String getName() {
-            return file + " without its byte order mark";
+            return file + " (repaired)";
         }
 
         /** Without the values, which may be secrets. */
