@@ -448,6 +448,8 @@ class OutboxctlIT {
                 Path.of("target", "outboxctl.jar").toAbsolutePath().toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder process = new ProcessBuilder(command);
+        // The JVM would report this variable on stderr.
+        process.environment().remove("JAVA_TOOL_OPTIONS");
         process.environment().put("LC_ALL", "C.UTF-8");
         process.environment().put("OUTBOX_URL", url);
         process.environment().put("OUTBOX_USER", "postgres");

@@ -99,8 +99,6 @@ abstract class OutboxctlServerContract {
 
     private static Answer ctl(String... arguments) {
         ProcessBuilder process = OutboxctlIT.process(server.jdbcUrl(), arguments);
-        // The JVM would report this variable on stderr.
-        process.environment().remove("JAVA_TOOL_OPTIONS");
         process.environment().put("OUTBOX_DRIVER", server.product().driverJar().toString());
         process.environment().put("OUTBOX_USER", server.user());
         process.environment().put("OUTBOX_PASSWORD", server.password());
