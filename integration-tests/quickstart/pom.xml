@@ -9,16 +9,36 @@
   </parent>
 
   <artifactId>outbox-tests-quickstart</artifactId>
+  <packaging>war</packaging>
   <name>EE Outbox quickstart tests</name>
   <description>Checks the quickstart, the published artifacts and the documentation.</description>
 
   <properties>
-    <automatic.module.name>org.eeoutbox.tests.quickstart</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <quickstart>${project.basedir}/../../examples/quickstart</quickstart>
+    <it.default>QuickstartIT</it.default>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-starter-payara</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-lab</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -34,5 +54,49 @@
       <version>0.27.1</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
   </dependencies>
+
+  <!-- The quickstart has no parent. This module compiles its sources with the project's checks, against the working tree. -->
+  <build>
+    <finalName>shop</finalName>
+    <resources>
+      <resource>
+        <directory>${quickstart}/src/main/resources</directory>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${quickstart}/src/main/java</root>
+                <root>${project.build.sourceDirectory}</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
+            <outbox.tests.repository>${settings.localRepository}</outbox.tests.repository>
+            <outbox.tests.version>${project.version}</outbox.tests.version>
+            <outbox.tests.wildfly>${wildfly.version}</outbox.tests.wildfly>
+            <outbox.tests.liberty>${liberty.version}</outbox.tests.liberty>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,0 +1,43 @@
+package org.eeoutbox.tests.quickstart;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The samples of docs/getting-started.md. */
+final class GettingStarted {
+    static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+    static final Path QUICKSTART = CHECKOUT.resolve("examples/quickstart");
+    static final String CONFIG = "META-INF/microprofile-config.properties";
+
+    private GettingStarted() {}
+
+    /** The content of each file that the page tells its reader to create, by path. */
+    static Map<String, String> files() throws IOException {
+        return Pattern.compile("(?ms)^`([^`\\n]+)`\n\n```\\w+\n(.*?)^```")
+                .matcher(page())
+                .results()
+                .collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
+    }
+
+    /** The configuration after the page's section on Kafka. */
+    static String kafkaConfig(String bootstrapServers) throws IOException {
+        return String.join("", blocks(page(), "properties")).replace("localhost:9092", bootstrapServers);
+    }
+
+    static List<String> blocks(String markdown, String languages) {
+        return Pattern.compile("(?ms)^```(?:" + languages + ")\n(.*?)^```")
+                .matcher(markdown)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    static String page() throws IOException {
+        return Files.readString(CHECKOUT.resolve("docs/getting-started.md"));
+    }
+}

@@ -1,0 +1,175 @@
+package org.eeoutbox.tests.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.assertj.core.api.ThrowingConsumer;
+import org.eeoutbox.lab.KafkaBroker;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deploys a clone of the last commit, and builds the quickstart against it outside the checkout. */
+class PublishedArtifactsIT {
+    private static final String VERSION = System.getProperty("outbox.tests.version");
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    static Path directory;
+
+    private static Maven installed;
+    private static Path deployed;
+
+    @BeforeAll
+    static void deployAClone() throws Exception {
+        installed = Maven.withoutOutbox(directory.resolve("installed"));
+        deployed = directory.resolve("deployed");
+        Command.run(
+                directory,
+                List.of("git", "clone", GettingStarted.CHECKOUT.toUri().toString(), "clone"));
+        installed.run(
+                directory.resolve("clone"),
+                "deploy",
+                "-Pquick",
+                "-DskipTests",
+                "-Dmaven.javadoc.skip=false",
+                "-Dmaven.source.skip=false",
+                "-DaltDeploymentRepository=files::" + deployed.toUri());
+    }
+
+    @Test
+    void exactlyTheModulesOfTheBomArePublishedWithSourcesAndJavadoc() throws IOException {
+        List<String> bom = Pattern.compile("<artifactId>(outbox-[^<]+)")
+                .matcher(Files.readString(directory.resolve("clone/outbox-bom/pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .toList();
+        Path group = deployed.resolve("org/eeoutbox");
+
+        assertThat(group.toFile().list())
+                .filteredOn(module -> !module.endsWith("-parent"))
+                .containsExactlyInAnyOrderElementsOf(bom);
+        assertThat(bom)
+                .filteredOn(module -> !Set.of("outbox-bom", "outbox-ra-rar").contains(module))
+                .allSatisfy(module -> assertThat(group.resolve(module).resolve(VERSION))
+                        .isDirectoryContaining("glob:**-sources.jar")
+                        .isDirectoryContaining("glob:**-javadoc.jar"));
+    }
+
+    @Test
+    void onPayaraMicroFromTheInstalledClone() throws Exception {
+        Path war = build(installed, pom -> pom);
+
+        assertDeliversLocallyThenToKafka(
+                war, "smallrye-kafka", each -> ShopClient.assertDeliversOnPayara(each, each.resolveSibling("payara")));
+    }
+
+    @Test
+    void onPayaraMicroFromTheFileRepositoryWithTheBomAndWithoutKafka() throws Exception {
+        String repository = """
+        <repositories><repository><id>files</id><url>%s</url></repository></repositories>
+        <dependencyManagement><dependencies><dependency>
+          <groupId>org.eeoutbox</groupId><artifactId>outbox-bom</artifactId><version>%s</version>
+          <type>pom</type><scope>import</scope>
+        </dependency></dependencies></dependencyManagement>
+        """.formatted(deployed.toUri(), VERSION);
+        String exclusions =
+                GettingStarted.blocks(Files.readString(GettingStarted.CHECKOUT.resolve("docs/servers.md")), "xml")
+                        .stream()
+                        .filter(block -> block.startsWith("<exclusions>"))
+                        .findFirst()
+                        .orElseThrow();
+        Path war = build(
+                Maven.withoutOutbox(directory.resolve("empty")),
+                pom -> pom.replace("<version>" + VERSION + "</version>", exclusions)
+                        .replace("<build>", repository + "<build>"));
+
+        assertThat(war.resolveSibling("shop/WEB-INF/lib")).isDirectoryNotContaining("glob:**kafka*.jar");
+        ShopClient.assertDeliversOnPayara(war, war.resolveSibling("payara"));
+    }
+
+    @Test
+    void theTestKitIsOneMoreDependency() throws Exception {
+        String kit = "<dependency><groupId>org.eeoutbox</groupId><artifactId>outbox-testing</artifactId><version>"
+                + VERSION + "</version><scope>test</scope></dependency>";
+        Path project = create(pom -> pom.replace("</dependencies>", kit + "</dependencies>"));
+        Files.copy(
+                Path.of("src/test/resources/OrdersTest.java.txt"),
+                Files.createDirectories(project.resolve("src/test/java/shop")).resolve("OrdersTest.java"));
+
+        installed.run(project, "test");
+
+        assertThat(project.resolve("target/surefire-reports/shop.OrdersTest.txt"))
+                .content()
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    @Test
+    void onWildFly() throws Exception {
+        assertDeliversLocallyThenToKafka(
+                buildForOtherServers(),
+                "smallrye-kafka",
+                war -> OtherServers.assertDeliversOnWildFly(installed, war, directory));
+    }
+
+    @Test
+    void onOpenLiberty() throws Exception {
+        assertDeliversLocallyThenToKafka(
+                buildForOtherServers(),
+                "liberty-kafka",
+                war -> OtherServers.assertDeliversOnLiberty(installed, war, directory));
+    }
+
+    private static void assertDeliversLocallyThenToKafka(Path war, String connector, ThrowingConsumer<Path> server)
+            throws IOException {
+        server.accept(war);
+
+        try (KafkaBroker kafka = KafkaBroker.builder().fast().start();
+                KafkaConsumer<String, String> topic = new KafkaConsumer<>(
+                        Map.of("bootstrap.servers", kafka.bootstrapServers(), "auto.offset.reset", "earliest"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            kafka.createTopic("orders", 1);
+            String config = GettingStarted.kafkaConfig(kafka.bootstrapServers()).replace("smallrye-kafka", connector);
+            server.accept(War.copy(war, war.resolveSibling("kafka"))
+                    .withResource(GettingStarted.CONFIG, config)
+                    .path());
+
+            topic.assign(List.of(new TopicPartition("orders", 0)));
+            assertThat(topic.poll(ShopClient.TIMEOUT))
+                    .isNotEmpty()
+                    .allSatisfy(record -> assertThat(record.value()).contains("\"total\":19.99"));
+        }
+    }
+
+    private static Path buildForOtherServers() throws Exception {
+        return build(installed, pom -> pom.replace("outbox-starter-payara", "outbox-starter"));
+    }
+
+    /** Creates the files of getting started, which {@link SamplesTest} compares with the quickstart, in an empty folder. */
+    private static Path create(UnaryOperator<String> editPom) throws IOException {
+        Path project = Files.createTempDirectory(directory, "shop");
+        for (Map.Entry<String, String> file : GettingStarted.files().entrySet()) {
+            Path path = project.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, path.endsWith("pom.xml") ? editPom.apply(file.getValue()) : file.getValue());
+        }
+        return project;
+    }
+
+    private static Path build(Maven maven, UnaryOperator<String> editPom) throws Exception {
+        Path project = create(editPom);
+        maven.run(project, "package");
+        return project.resolve("target/shop.war");
+    }
+}

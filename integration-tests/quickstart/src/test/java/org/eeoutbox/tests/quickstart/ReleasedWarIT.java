@@ -1,0 +1,58 @@
+package org.eeoutbox.tests.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The examples as the first release compiled and configured them, with today's jars. */
+class ReleasedWarIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    @Test
+    void anOrderIsPublishedAndBilled() throws Exception {
+        try (Postgres postgres = Postgres.start();
+                KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
+            kafka.createTopic("orders", 3);
+            kafka.createTopic("invoices", 3);
+            try (PayaraMicro orders = start("orders", postgres, kafka)) {
+                orders.awaitReady(orders.uri().resolve("api/application.wadl"), ShopClient.TIMEOUT);
+                new ShopClient(orders.uri().resolve("api/"))
+                        .post("orders", "application/json", "{\"customer\":\"ada\",\"total\":19.99}");
+
+                try (PayaraMicro billing = start("billing", postgres, kafka)) {
+                    ShopClient invoices = new ShopClient(billing.uri().resolve("api/customers/ada/"));
+                    billing.awaitReady(invoices.api().resolve("invoices"), ShopClient.TIMEOUT);
+                    await().atMost(ShopClient.TIMEOUT)
+                            .untilAsserted(
+                                    () -> assertThat(invoices.get("invoices")).containsOnlyOnce("19.99"));
+                }
+            }
+        }
+    }
+
+    private PayaraMicro start(String name, Postgres postgres, KafkaBroker kafka) throws IOException {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + name + ".war"), directory)
+                // Their poms know no starter, and so get nothing that only the starter adds.
+                .withLibrariesOf(
+                        War.QUICKSTART, jar -> !jar.startsWith("outbox-starter") && !jar.startsWith("opentelemetry"));
+        return PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve(name))
+                .library(postgres.product().driverJar())
+                .jdbcResource(JdbcResource.of("jdbc/" + name, postgres))
+                .systemProperty("outbox.schema", "create")
+                .systemProperty("mp.messaging.connector.smallrye-kafka.bootstrap.servers", kafka.bootstrapServers())
+                .deploy(war.path(), "/")
+                .start();
+    }
+}
