@@ -104,7 +104,7 @@ final class PayaraOutbox implements Writing {
     @Override
     public String settings() {
         return "EE Outbox in Payara Micro, -Xmx1g, " + (followsLog ? "the resource adapter" : "polling")
-                + ", the channel as in the README, "
+                + ", smallrye-kafka, "
                 + (configuration.isEmpty() ? "defaults" : new TreeMap<>(configuration))
                 + "; the relay's own transactions with synchronous_commit off";
     }
