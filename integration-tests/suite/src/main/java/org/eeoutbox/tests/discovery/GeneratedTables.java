@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +15,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.tests.Entities;
 import org.eeoutbox.tests.TestWar;
 import org.eeoutbox.tests.discovery.Events.OfRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -25,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** A tutorial's persistence unit on the server's default data source, with beans that fire while the application starts. */
 abstract class GeneratedTables {
 
-    @PersistenceContext
-    EntityManager em;
+    @Inject
+    Entities entities;
 
     @Inject
     UserTransaction transaction;
@@ -46,7 +45,7 @@ abstract class GeneratedTables {
                 .collect(Collectors.joining());
         return new TestWar()
                 .capture()
-                .classes(GeneratedTables.class, TestWar.class, Events.class, Starter.class)
+                .classes(GeneratedTables.class, TestWar.class, Entities.class, Events.class, Starter.class)
                 .persistence("<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'>"
                         + "<persistence-unit name='tutorial'><mapping-file>META-INF/outbox-orm.xml</mapping-file>"
                         + "<properties>" + properties + "</properties></persistence-unit></persistence>");
@@ -67,11 +66,13 @@ abstract class GeneratedTables {
         events.fire(new OfRecord("request"));
         transaction.commit();
 
-        assertThat(em.createQuery("SELECT e FROM OutboxEventRow e", EventRow.class)
+        assertThat(entities.manager()
+                        .createQuery("SELECT e FROM OutboxEventRow e", EventRow.class)
                         .getResultList())
                 .extracting(EventRow::getAggregateId)
                 .contains("singleton", "initialized", "startup", "request");
-        assertThat(em.createNativeQuery("SELECT position FROM outbox_event")
+        assertThat(entities.manager()
+                        .createNativeQuery("SELECT position FROM outbox_event")
                         .getResultList()
                         .toArray())
                 .doesNotContainNull()

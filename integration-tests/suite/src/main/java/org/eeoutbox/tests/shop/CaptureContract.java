@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.UserTransaction;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +28,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.tests.Entities;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestDatabase;
 import org.eeoutbox.tests.TestWar;
@@ -51,8 +50,8 @@ abstract class CaptureContract extends CapturedRows {
     @Inject
     Outbox outbox;
 
-    @PersistenceContext
-    EntityManager em;
+    @Inject
+    Entities entities;
 
     @Inject
     UserTransaction transaction;
@@ -60,7 +59,7 @@ abstract class CaptureContract extends CapturedRows {
     static TestWar application() {
         return new TestWar()
                 .outbox()
-                .classes(CaptureContract.class, TestWar.class)
+                .classes(CaptureContract.class, TestWar.class, Entities.class)
                 .classes(Shops.CLASSES)
                 .classes(CapturedRows.class)
                 .unit(Server.current().singleConnection())
@@ -86,7 +85,8 @@ abstract class CaptureContract extends CapturedRows {
     void jpqlReadsACommittedEvent() throws SQLException {
         shop.place("4711");
         Row row = onlyRow();
-        EventRow entity = em.createQuery("SELECT e FROM OutboxEventRow e WHERE e.id = :id", EventRow.class)
+        EventRow entity = entities.manager()
+                .createQuery("SELECT e FROM OutboxEventRow e WHERE e.id = :id", EventRow.class)
                 .setParameter("id", UUID.fromString(row.id()))
                 .getSingleResult();
         assertThat(entity.getPayload()).asString(StandardCharsets.UTF_8).isEqualTo(row.payload());
