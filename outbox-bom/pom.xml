@@ -40,6 +40,16 @@
       </dependency>
       <dependency>
         <groupId>org.eeoutbox</groupId>
+        <artifactId>outbox-jms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eeoutbox</groupId>
+        <artifactId>outbox-rabbitmq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eeoutbox</groupId>
         <artifactId>outbox-jpa</artifactId>
         <version>${project.version}</version>
       </dependency>
