@@ -15,7 +15,7 @@ public enum ConsumerLog {
             "The consumers of channel '%s' receive nothing on this server: the channel has no connector, and local delivery needs 'outbox.relay=polling'."),
     UNKNOWN_TYPE(322, Level.INFO, "Skipped event %s on channel '%s': no consumer takes its type, '%s'."),
     FAILED(323, Level.WARNING, "The consumer %s failed on event %s of channel '%s'."),
-    EXHAUSTED(324, Level.ERROR, "An event on channel '%s' has failed %s times and %s."),
+    EXHAUSTED(324, Level.ERROR, "Event %s on channel '%s' has failed %s times and %s."),
     CONNECTOR_FAILED(325, Level.ERROR, "The connector of channel '%s' %s."),
     POOL_EXHAUSTED(
             326,
@@ -25,7 +25,7 @@ public enum ConsumerLog {
             327,
             Level.INFO,
             "Channel '%s' is not relayed, since the application only consumes its events. If it fires them too, name the channel in 'outbox.channels'."),
-    RETRYING(328, Level.WARNING, "Retrying an event on channel '%s': %s");
+    RETRYING(328, Level.WARNING, "Retrying event %s on channel '%s': %s");
 
     private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
     private static final int MAX_TEXT = 500;

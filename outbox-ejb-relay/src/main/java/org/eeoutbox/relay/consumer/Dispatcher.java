@@ -116,6 +116,15 @@ public final class Dispatcher {
         uninterested.forEach(name -> support.skip(event.metadata(), name));
     }
 
+    /** Identifies the event in a connector's {@code Message} for the log. Never throws. */
+    public String idOf(Object message) {
+        try {
+            return support.read(message).metadata().id();
+        } catch (RuntimeException e) {
+            return "without id";
+        }
+    }
+
     /** Shows a channel's consumers as failing in the metrics. */
     public void reportFailure(String channel) {
         idempotentNames(channel).forEach(support::failed);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.LogLimiter;
@@ -20,25 +21,21 @@ import org.reactivestreams.Subscription;
  */
 final class ChannelSubscriber implements Subscriber<Message<?>> {
 
+    /** The consumers of the channel; each function takes a message. */
+    record Consumers(Handler<Object> handler, Function<Object, String> eventId, Runnable reportFailure) {}
+
     private final String channel;
     private final FailurePolicy policy;
     private final ConsumerThreads thread;
-    private final Handler<Object> consumers;
-    private final Runnable reportFailure;
+    private final Consumers consumers;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private volatile @Nullable Subscription subscription;
 
-    ChannelSubscriber(
-            String channel,
-            FailurePolicy policy,
-            ConsumerThreads thread,
-            Handler<Object> consumers,
-            Runnable reportFailure) {
+    ChannelSubscriber(String channel, FailurePolicy policy, ConsumerThreads thread, Consumers consumers) {
         this.channel = channel;
         this.policy = policy;
         this.thread = thread;
         this.consumers = consumers;
-        this.reportFailure = reportFailure;
     }
 
     /** Subscribes once the thread has started. The connector ends the subscription itself, after its last commit. */
@@ -60,7 +57,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     /** {@code attempts} counts only the failures that were the event's fault. */
     private void deliver(Message<?> message, int failures, int attempts) {
-        Optional<Throwable> failure = consumers.attempt(message);
+        Optional<Throwable> failure = consumers.handler().attempt(message);
         if (failure.isEmpty()) {
             finish(message::ack);
         } else if (!thread.isStopped()) {
@@ -69,10 +66,11 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     }
 
     private void failed(Message<?> message, Throwable cause, int failures, int attempts) {
+        String id = consumers.eventId().apply(message);
         boolean exhausted = attempts >= policy.retry().maxAttempts();
         if (exhausted && policy.action() != FailurePolicy.Action.RETRY) {
             boolean skip = policy.action() == FailurePolicy.Action.SKIP;
-            ConsumerLog.EXHAUSTED.log(cause, channel, attempts, skip ? "is skipped" : "is nacked");
+            ConsumerLog.EXHAUSTED.log(cause, id, channel, attempts, skip ? "is skipped" : "is nacked");
             finish(() -> skip ? message.ack() : message.nack(cause));
             return;
         }
@@ -81,12 +79,13 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                     limiter,
                     channel,
                     cause,
+                    id,
                     channel,
                     attempts,
                     "blocks later ones while it is retried. Fix the cause, or set '" + FailurePolicy.key(channel)
                             + "'");
         } else {
-            ConsumerLog.RETRYING.limited(limiter, channel, null, channel, cause);
+            ConsumerLog.RETRYING.limited(limiter, channel, null, id, channel, cause);
         }
         // A new task, because Open Liberty keeps the connections of this one until it ends.
         execute(() -> {
@@ -121,7 +120,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     private void ended(@Nullable Throwable cause) {
         thread.execute(() -> {
             while (thread.pause(policy.delayNanos(1))) {
-                reportFailure.run();
+                consumers.reportFailure().run();
                 ConsumerLog.CONNECTOR_FAILED.limited(
                         limiter,
                         "ended",

@@ -60,13 +60,11 @@ public class ConsumerRuntime {
     /** Feeds a channel's consumers from a connector. */
     public synchronized void subscribe(
             String channel, FailurePolicy policy, StreamHolder stream, Dispatcher dispatcher, WorkerThreads factory) {
-        new ChannelSubscriber(
-                        channel,
-                        policy,
-                        add(subscribed, factory, 1),
-                        message -> dispatcher.dispatchMessage(channel, message),
-                        () -> dispatcher.reportFailure(channel))
-                .subscribeTo(stream);
+        var consumers = new ChannelSubscriber.Consumers(
+                message -> dispatcher.dispatchMessage(channel, message),
+                dispatcher::idOf,
+                () -> dispatcher.reportFailure(channel));
+        new ChannelSubscriber(channel, policy, add(subscribed, factory, 1), consumers).subscribeTo(stream);
     }
 
     /** Stops the relay while local consumers can still finish. Consumers that run beyond the grace are interrupted. */

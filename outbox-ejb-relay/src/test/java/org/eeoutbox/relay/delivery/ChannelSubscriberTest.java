@@ -29,17 +29,16 @@ class ChannelSubscriberTest {
     private ChannelSubscriber subscriber(FailurePolicy.Action action, Exception failure) {
         FailurePolicy policy =
                 new FailurePolicy(new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)), action);
-        ChannelSubscriber subscriber = new ChannelSubscriber(
-                "orders",
-                policy,
-                thread,
+        var consumers = new ChannelSubscriber.Consumers(
                 message -> {
                     steps.add("call");
                     if (Collections.frequency(steps, "call") <= 3) {
                         throw failure;
                     }
                 },
+                message -> "1",
                 () -> steps.add("failing"));
+        ChannelSubscriber subscriber = new ChannelSubscriber("orders", policy, thread, consumers);
         subscriber.onSubscribe(new Subscription() {
             @Override
             public void request(long count) {

@@ -35,7 +35,7 @@ class ConsumerIT extends ParcelContract {
     static WebArchive war() {
         TestWar war = Wars.parcels(Server.current().dataSource())
                 .outbox()
-                .classes(Jobs.class)
+                .classes(Jobs.class, JobWorker.class)
                 .config("outbox.consumer.plain.on-failure", "skip");
         for (String channel : List.of("outgoing.parcels", "incoming.quotes", "incoming.plain")) {
             war.config(

@@ -1,10 +1,7 @@
 package org.eeoutbox.tests.consumer;
 
-import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -31,29 +28,6 @@ public final class Jobs {
     public record Quote(@AggregateId UUID id, int price) {}
 
     public record Plain(UUID id, int price) {}
-
-    @Stateless
-    public static class Worker {
-
-        @Inject
-        Calls calls;
-
-        @Inject
-        Event<Done> done;
-
-        @Incoming("jobs")
-        @Idempotent("worker")
-        public void on(Started job) throws Exception {
-            done.fire(new Done(job.id(), job.mode()));
-            int attempt = calls.add("attempts" + job.id(), job.mode());
-            if (job.mode().equals("poison") || (job.mode().equals("flaky") && attempt < 3)) {
-                throw new IllegalStateException("cannot work");
-            }
-            if (job.mode().equals("outage") && attempt < 5) {
-                throw new SQLException("connection lost", "08006");
-            }
-        }
-    }
 
     @RequestScoped
     public static class Listeners {
