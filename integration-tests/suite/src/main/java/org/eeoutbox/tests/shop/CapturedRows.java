@@ -93,15 +93,19 @@ abstract class CapturedRows {
 
     /** The statement by which PostgreSQL got the one event of a transaction. */
     String insertOf(Runnable transaction) throws SQLException {
+        execute("ALTER TABLE outbox_event ADD written_by text DEFAULT current_query()");
+        try {
+            transaction.run();
+            return (String) value("SELECT written_by FROM outbox_event");
+        } finally {
+            execute("ALTER TABLE outbox_event DROP written_by");
+        }
+    }
+
+    private void execute(String sql) throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute("ALTER TABLE outbox_event ADD written_by text DEFAULT current_query()");
-            try {
-                transaction.run();
-                return (String) value("SELECT written_by FROM outbox_event");
-            } finally {
-                statement.execute("ALTER TABLE outbox_event DROP written_by");
-            }
+            statement.execute(sql);
         }
     }
 }
