@@ -49,7 +49,8 @@ public interface Dialect extends SchemaDialect, CaptureDialect, RelayDialect, In
         }
         throw new OutboxConfigurationException("The outbox does not support " + data.getDatabaseProductName()
                 + ". Use one of " + all().stream().map(Dialect::minimum).toList()
-                + " or later. MariaDB needs MariaDB's own driver.");
+                + " or later, and name its data source in <jta-data-source> in persistence.xml."
+                + " MariaDB needs MariaDB's own driver.");
     }
 
     /** Throws {@link OutboxConfigurationException} for a server that this dialect cannot work with. */
