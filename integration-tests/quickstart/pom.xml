@@ -90,10 +90,7 @@
         <configuration>
           <systemPropertyVariables>
             <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
-            <outbox.tests.repository>${settings.localRepository}</outbox.tests.repository>
             <outbox.tests.version>${project.version}</outbox.tests.version>
-            <outbox.tests.wildfly>${wildfly.version}</outbox.tests.wildfly>
-            <outbox.tests.liberty>${liberty.version}</outbox.tests.liberty>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -24,6 +24,12 @@ final class Directories {
         }
     }
 
+    /** Creates the directories that a file needs, and returns the file. */
+    static Path createParent(Path file) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        return file;
+    }
+
     /** Deletes a tree whose process has ended; what is left of it is no failure of the caller's. */
     static void delete(Path tree) {
         try (Stream<Path> paths = Files.walk(tree)) {

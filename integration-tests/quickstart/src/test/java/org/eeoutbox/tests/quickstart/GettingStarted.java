@@ -14,6 +14,9 @@ final class GettingStarted {
     static final Path QUICKSTART = CHECKOUT.resolve("examples/quickstart");
     static final String CONFIG = "META-INF/microprofile-config.properties";
 
+    /** The quickstart, built against the working tree. */
+    static final Path WAR = Path.of("target/shop.war").toAbsolutePath();
+
     private GettingStarted() {}
 
     /** The content of each file that the page tells its reader to create, by path. */

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +67,7 @@ class LocalDeliveryKillIT {
                 .get("src/main/resources/META-INF/persistence.xml")
                 .replace("<mapping-file>", "<jta-data-source>jdbc/shop</jta-data-source><mapping-file>")
                 .replace("drop-and-create", "create");
-        return War.copy(War.QUICKSTART, directory)
+        return War.copy(GettingStarted.WAR, directory)
                 .withClass(Deposits.class)
                 .withResource("META-INF/persistence.xml", unit)
                 .path();

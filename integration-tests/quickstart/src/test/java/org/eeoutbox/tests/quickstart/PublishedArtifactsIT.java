@@ -14,7 +14,10 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.assertj.core.api.ThrowingConsumer;
+import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.Maven;
+import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -117,17 +120,13 @@ class PublishedArtifactsIT {
     @Test
     void onWildFly() throws Exception {
         assertDeliversLocallyThenToKafka(
-                buildForOtherServers(),
-                "smallrye-kafka",
-                war -> OtherServers.assertDeliversOnWildFly(installed, war, directory));
+                buildForOtherServers(), "smallrye-kafka", war -> OtherServers.assertDeliversOnWildFly(war, directory));
     }
 
     @Test
     void onOpenLiberty() throws Exception {
         assertDeliversLocallyThenToKafka(
-                buildForOtherServers(),
-                "liberty-kafka",
-                war -> OtherServers.assertDeliversOnLiberty(installed, war, directory));
+                buildForOtherServers(), "liberty-kafka", war -> OtherServers.assertDeliversOnLiberty(war, directory));
     }
 
     private static void assertDeliversLocallyThenToKafka(Path war, String connector, ThrowingConsumer<Path> server)

@@ -8,6 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 class QuickstartIT {
     @Test
     void deliversInProcessOnPayaraMicro(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        ShopClient.assertDeliversOnPayara(War.QUICKSTART, directory);
+        ShopClient.assertDeliversOnPayara(GettingStarted.WAR, directory);
     }
 }

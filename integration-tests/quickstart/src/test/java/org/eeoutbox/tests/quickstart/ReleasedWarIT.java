@@ -9,6 +9,7 @@ import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +45,8 @@ class ReleasedWarIT {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + name + ".war"), directory)
                 // Their poms know no starter, and so get nothing that only the starter adds.
                 .withLibrariesOf(
-                        War.QUICKSTART, jar -> !jar.startsWith("outbox-starter") && !jar.startsWith("opentelemetry"));
+                        GettingStarted.WAR,
+                        jar -> !jar.startsWith("outbox-starter") && !jar.startsWith("opentelemetry"));
         return PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve(name))

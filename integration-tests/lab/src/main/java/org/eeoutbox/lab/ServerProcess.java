@@ -1,0 +1,34 @@
+package org.eeoutbox.lab;
+
+import java.net.URI;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/** A running application server whose applications are deployed. Closing it kills it. */
+@NullMarked
+public final class ServerProcess implements AutoCloseable {
+    private final Command command;
+    private final int port;
+    private final Path log;
+
+    ServerProcess(Command command, int port, Path log) {
+        this.command = command;
+        this.port = port;
+        this.log = log;
+    }
+
+    /** The HTTP address, ending with a slash. An application's context root is its WAR's name. */
+    public URI uri() {
+        return URI.create("http://127.0.0.1:" + port + "/");
+    }
+
+    /** The server's log. */
+    public Path log() {
+        return log;
+    }
+
+    @Override
+    public void close() {
+        command.close();
+    }
+}
