@@ -25,6 +25,11 @@
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-jpa</artifactId>
       <scope>test</scope>
     </dependency>

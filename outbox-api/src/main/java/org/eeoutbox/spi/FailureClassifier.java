@@ -22,7 +22,12 @@ public interface FailureClassifier {
          * Not to be told from the exception. The event's, if the channel has confirmed other events between two of its
          * failures, otherwise the channel's.
          */
-        UNKNOWN
+        UNKNOWN,
+        /**
+         * That of one of the channel's several destinations, such as a missing topic. The event is postponed and blocks its
+         * aggregate; no attempt is counted, and the channel does not pause.
+         */
+        DESTINATION
     }
 
     /**

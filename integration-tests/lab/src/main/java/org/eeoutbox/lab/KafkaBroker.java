@@ -103,6 +103,11 @@ public final class KafkaBroker implements AutoCloseable {
         process.kill();
     }
 
+    /** Suspends the broker with SIGSTOP, until it is killed. */
+    public void freeze() {
+        process.signal("STOP");
+    }
+
     /**
      * Creates a topic; topics also come into being at their first use.
      *

@@ -9,7 +9,6 @@ import io.vertx.amqp.AmqpMessage;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +22,14 @@ import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorLiteral;
 import org.eeoutbox.lab.ArtemisBroker;
+import org.eeoutbox.testing.broker.Arrival;
+import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Over SmallRye's AMQP 1.0 connector, with Artemis. */
-class AmqpChannelIT extends ChannelContract {
+class AmqpChannelIT extends BrokerContract {
 
     private static final Map<String, List<Arrival>> ARRIVALS = new ConcurrentHashMap<>();
 
@@ -37,9 +38,10 @@ class AmqpChannelIT extends ChannelContract {
 
     @BeforeAll
     static void start() {
-        List<String> queues = new ArrayList<>(CHANNELS);
-        queues.addAll(List.of("small", "rejecting", "neighbour"));
-        broker = new ArtemisBroker(queues.toArray(String[]::new));
+        broker = new ArtemisBroker(
+                System.getProperty("java.class.path"),
+                List.of(RejectingPlugin.class.getName()),
+                List.of("small", "rejecting", "neighbour"));
         client = AmqpClient.create(new AmqpClientOptions().setHost("127.0.0.1").setPort(broker.port()));
     }
 
@@ -50,7 +52,7 @@ class AmqpChannelIT extends ChannelContract {
     }
 
     @Override
-    Map<String, String> attributes(String channel) {
+    protected Map<String, String> attributes(String channel) {
         return Map.ofEntries(
                 Map.entry("connector", "smallrye-amqp"),
                 Map.entry("host", "127.0.0.1"),
@@ -66,7 +68,7 @@ class AmqpChannelIT extends ChannelContract {
 
     /** The broker refuses each event with the words that it has for an invalid one, until somebody reads. */
     @Test
-    void aQueueWithoutRoomQuarantinesNothing() throws SQLException {
+    void aQueueWithoutRoomQuarantinesNothing() throws Exception {
         start("small");
         appendRound("small", 1);
         awaitPause();
@@ -74,7 +76,7 @@ class AmqpChannelIT extends ChannelContract {
         arrivals("small");
         awaitDrained();
         assertDelivered("small", 1);
-        assertThat(container
+        assertThat(container()
                         .select(AmqpConnector.class, ConnectorLiteral.of("smallrye-amqp"))
                         .get()
                         .getClients())
@@ -98,7 +100,7 @@ class AmqpChannelIT extends ChannelContract {
     }
 
     @Test
-    void aRejectedEventLeavesTheApplicationsOtherChannelsRunning() throws SQLException {
+    void aRejectedEventLeavesTheApplicationsOtherChannelsRunning() throws Exception {
         attributes("neighbour").forEach((key, value) -> {
             settings.put("mp.messaging.outgoing.own-out." + key, value);
             settings.put("mp.messaging.incoming.own-in." + key, value);
@@ -109,30 +111,51 @@ class AmqpChannelIT extends ChannelContract {
         appendRound("rejecting", 1);
         awaitDrained();
 
-        Neighbour neighbour = container.select(Neighbour.class).get();
+        Neighbour neighbour = container().select(Neighbour.class).get();
         assertThat(neighbour.emitter.isCancelled()).isFalse();
         neighbour.emitter.send("still running");
         eventually().until(() -> neighbour.received.contains("still running"));
     }
 
     @Override
-    void killBroker() {
+    protected Map<String, String> wrongCredentials() {
+        return Map.of("username", ArtemisBroker.USER, "password", "wrong");
+    }
+
+    @Override
+    protected void createDestination(String name) {
+        broker.createQueue(name);
+    }
+
+    @Override
+    protected void freezeBroker() {
+        broker.freeze();
+    }
+
+    @Override
+    protected void killBroker() {
         broker.kill();
     }
 
     @Override
-    void startBroker() {
+    protected void startBroker() {
         broker.start();
     }
 
     @Override
-    UUID appendRefused(String channel, String aggregate) throws SQLException {
+    protected UUID appendRefused(String channel, String aggregate) throws SQLException {
         return append(channel, aggregate, new byte[] {1}, "{\"refuse\":\"yes\"}");
+    }
+
+    /** Artemis stores a body of any size, but the headers must fit into its journal's buffer. */
+    @Override
+    protected UUID appendOversized(String channel, String aggregate) throws SQLException {
+        return append(channel, aggregate, new byte[1], "{\"large\":\"" + "x".repeat(600_000) + "\"}");
     }
 
     /** From the first call on a consumer takes what comes. */
     @Override
-    List<Arrival> arrivals(String channel) {
+    protected List<Arrival> arrivals(String channel) {
         return List.copyOf(ARRIVALS.computeIfAbsent(channel, AmqpChannelIT::consume));
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.Test;
 
 class ContractsTest {
@@ -22,7 +23,7 @@ class ContractsTest {
                 .allSatisfy(binding -> {
                     String name = binding.getClass().getSimpleName().replace("Binding", "ChannelIT");
                     Class<?> contract = Class.forName(getClass().getPackageName() + "." + name);
-                    assertThat(contract).isAssignableTo(ChannelContract.class);
+                    assertThat(contract).isAssignableTo(BrokerContract.class);
                 });
     }
 

@@ -38,6 +38,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
+import org.eeoutbox.testing.broker.Arrival;
+import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Over SmallRye's Kafka connector. */
-class KafkaChannelIT extends ChannelContract {
+class KafkaChannelIT extends BrokerContract {
 
     private static final int MOST_BYTES = 2 << 20;
     private static final String LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule required";
@@ -69,8 +71,9 @@ class KafkaChannelIT extends ChannelContract {
                 .config("sasl.enabled.mechanisms", "SCRAM-SHA-256")
                 .config("listener.name.login.scram-sha-256.sasl.jaas.config", LOGIN + ";")
                 .config("message.max.bytes", Integer.toString(MOST_BYTES))
+                .config("auto.create.topics.enable", "false")
                 .start();
-        CHANNELS.forEach(channel -> broker.createTopic(channel, 3));
+        List.of("unknown", "login", "late").forEach(channel -> broker.createTopic(channel, 3));
     }
 
     @AfterAll
@@ -79,7 +82,7 @@ class KafkaChannelIT extends ChannelContract {
     }
 
     @Override
-    Map<String, String> attributes(String channel) {
+    protected Map<String, String> attributes(String channel) {
         Map<String, String> attributes = new HashMap<>(Map.ofEntries(
                 Map.entry("connector", "smallrye-kafka"),
                 Map.entry("bootstrap.servers", broker.bootstrapServers()),
@@ -274,22 +277,45 @@ class KafkaChannelIT extends ChannelContract {
     }
 
     @Override
-    void killBroker() {
+    protected Map<String, String> wrongCredentials() {
+        return Map.of(
+                "bootstrap.servers",
+                "127.0.0.1:" + portWithLogin,
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-256",
+                "sasl.jaas.config",
+                LOGIN + " username=\"shop\" password=\"wrong\";");
+    }
+
+    @Override
+    protected void createDestination(String name) {
+        broker.createTopic(name, 3);
+    }
+
+    @Override
+    protected void freezeBroker() {
+        broker.freeze();
+    }
+
+    @Override
+    protected void killBroker() {
         broker.kill();
     }
 
     @Override
-    void startBroker() {
+    protected void startBroker() {
         broker.start();
     }
 
     @Override
-    UUID appendRefused(String channel, String aggregate) throws SQLException {
+    protected UUID appendOversized(String channel, String aggregate) throws SQLException {
         return append(channel, aggregate, new byte[MOST_BYTES + 1], null);
     }
 
     @Override
-    List<Arrival> arrivals(String channel) {
+    protected List<Arrival> arrivals(String channel) {
         Map<String, Object> config = Map.of("bootstrap.servers", broker.bootstrapServers());
         try (KafkaConsumer<String, byte[]> consumer =
                 new KafkaConsumer<>(config, new StringDeserializer(), new ByteArrayDeserializer())) {

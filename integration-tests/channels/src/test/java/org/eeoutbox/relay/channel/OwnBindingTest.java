@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.ledger.LedgerConnector;
 import com.example.ledger.LedgerConnector.Ledger;
-import io.smallrye.config.PropertiesConfigSource;
-import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.enterprise.inject.se.SeContainer;
-import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +19,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.testing.internal.RelayContainer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,14 +37,7 @@ class OwnBindingTest {
 
     private void start() {
         logger.setFilter(entry -> log.add(entry.getMessage()));
-        ChannelContract.configure(new SmallRyeConfigBuilder()
-                .addDiscoveredSources()
-                .withSources(new PropertiesConfigSource(settings, "application", 100))
-                .build());
-        container = SeContainerInitializer.newInstance()
-                .setClassLoader(new WithoutCapture(getClass().getClassLoader()))
-                .addBeanClasses(LedgerConnector.class, Ledger.class)
-                .initialize();
+        container = RelayContainer.start(settings, LedgerConnector.class, Ledger.class);
         ChannelExtension extension = container.select(ChannelExtension.class).get();
         publisher = extension.publisher(container.getBeanManager().createInstance());
         classifier = extension.classifier(container.getBeanManager().createInstance());

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.channel;
+package org.eeoutbox.testing.broker;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,6 +13,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.spi.OutboxStore;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.jspecify.annotations.Nullable;
 
 /** The outbox tables in an H2 database of their own. */
 final class Tables {
@@ -34,13 +35,20 @@ final class Tables {
         return new JdbcOutboxStore(pool, new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT), SHARDS, true);
     }
 
-    UUID append(String channel, String aggregate, long sequence, byte[] payload, String headers) throws SQLException {
+    UUID append(
+            String channel,
+            String aggregateType,
+            String aggregate,
+            long sequence,
+            byte @Nullable [] payload,
+            @Nullable String headers)
+            throws SQLException {
         UUID id = UUID.randomUUID();
         try (Connection connection = pool.getConnection();
                 PreparedStatement insert = connection.prepareStatement("INSERT INTO outbox_event (channel, shard, id,"
-                        + " aggregatetype, aggregateid, type, schema_version, sequence, content_type, payload, headers,"
-                        + " occurred_at) VALUES (?, ?, ?, 'thing', ?, 'thing.changed', 1, ?, 'application/json', ?, ?,"
-                        + " CURRENT_TIMESTAMP)")) {
+                        + " aggregateid, type, schema_version, sequence, content_type, payload, headers,"
+                        + " occurred_at, aggregatetype) VALUES (?, ?, ?, ?, 'thing.changed', 1, ?, 'application/json', ?, ?,"
+                        + " CURRENT_TIMESTAMP, ?)")) {
             insert.setString(1, channel);
             insert.setInt(2, Math.floorMod(aggregate.hashCode(), SHARDS));
             insert.setObject(3, id);
@@ -48,13 +56,14 @@ final class Tables {
             insert.setLong(5, sequence);
             insert.setBytes(6, payload);
             insert.setString(7, headers);
+            insert.setString(8, aggregateType);
             insert.executeUpdate();
         }
         return id;
     }
 
     long unpublished() throws SQLException {
-        return count("outbox_event") + count("outbox_waiting");
+        return count("(SELECT id FROM outbox_event UNION SELECT id FROM outbox_waiting)");
     }
 
     long count(String table) throws SQLException {

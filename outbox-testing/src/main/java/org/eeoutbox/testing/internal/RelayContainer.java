@@ -1,0 +1,59 @@
+package org.eeoutbox.testing.internal;
+
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.se.SeContainerInitializer;
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+
+/** Starts CDI with Reactive Messaging and the relay's channels, but without capture, which needs a server. */
+public final class RelayContainer {
+    private static final int ABOVE_PROPERTY_FILES = 110;
+
+    private RelayContainer() {}
+
+    /** Replaces the configuration of the context class loader, and discovers the beans on the class path. */
+    public static SeContainer start(Map<String, String> settings, Class<?>... moreBeans) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        releaseConfig();
+        ConfigProviderResolver.instance()
+                .registerConfig(
+                        new SmallRyeConfigBuilder()
+                                .addDefaultInterceptors()
+                                .addDiscoveredSources()
+                                .withSources(new PropertiesConfigSource(settings, "test", ABOVE_PROPERTY_FILES))
+                                .build(),
+                        loader);
+        return SeContainerInitializer.newInstance()
+                .setClassLoader(new WithoutCapture(loader))
+                .addBeanClasses(moreBeans)
+                .initialize();
+    }
+
+    /** Keeps one test's settings from the next. */
+    public static void releaseConfig() {
+        ConfigProviderResolver resolver = ConfigProviderResolver.instance();
+        resolver.releaseConfig(resolver.getConfig());
+    }
+
+    private static final class WithoutCapture extends ClassLoader {
+        WithoutCapture(ClassLoader parent) {
+            super(parent);
+        }
+
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            List<URL> all = Collections.list(super.getResources(name));
+            if (name.startsWith("META-INF/")) {
+                all.removeIf(url -> url.getPath().contains("outbox-jpa"));
+            }
+            return Collections.enumeration(all);
+        }
+    }
+}
