@@ -67,6 +67,17 @@ public interface BoundChannel {
     }
 
     /**
+     * Declares a destination per event. The relay then sends one event at a time to a destination until one is acked,
+     * and omits {@code previoussequence} if the template {@linkplain DestinationTemplate#splitsAggregates splits
+     * aggregates}. {@link #classify} should report a missing destination as {@link Trouble#DESTINATION}.
+     *
+     * @return empty by default; a constant template has the same effect
+     */
+    default Optional<DestinationTemplate> template() {
+        return Optional.empty();
+    }
+
+    /**
      * Names the broker in traces.
      *
      * @return OpenTelemetry's {@code messaging.system}

@@ -1,6 +1,10 @@
 package org.eeoutbox.spi.broker;
 
+import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 
@@ -15,6 +19,7 @@ import org.eeoutbox.OutboxMessage;
 public final class CloudEventAttributes {
 
     private final String source;
+    private final boolean replay;
 
     /**
      * Creates the attributes of one application.
@@ -22,7 +27,46 @@ public final class CloudEventAttributes {
      * @param source the value of {@code outbox.source}
      */
     public CloudEventAttributes(String source) {
+        this(source, false);
+    }
+
+    private CloudEventAttributes(String source, boolean replay) {
         this.source = source;
+        this.replay = replay;
+    }
+
+    /**
+     * Derives what the relay passes with a replayed event.
+     *
+     * @return the same attributes, with a new {@link #deduplicationId} at each call
+     */
+    public CloudEventAttributes forReplay() {
+        return new CloudEventAttributes(source, true);
+    }
+
+    /**
+     * Identifies a message for a broker's duplicate detection. The event's id alone would make the broker drop replays.
+     *
+     * @param event the event
+     * @return at most 45 ASCII characters: the same for each retry on any node, and others after a repair or for a replay
+     */
+    public String deduplicationId(OutboxEvent event) {
+        if (replay) {
+            return UUID.randomUUID().toString();
+        }
+        OutboxMessage message = event.message();
+        CRC32C content = new CRC32C();
+        String envelope = String.join(
+                "\n",
+                event.channel(),
+                message.type(),
+                Integer.toString(message.version()),
+                message.contentType(),
+                new TreeMap<>(message.headers()).toString(),
+                new TreeMap<>(message.extensions()).toString());
+        content.update(envelope.getBytes(StandardCharsets.UTF_8));
+        message.payload().ifPresent(content::update);
+        return event.id() + "-" + Long.toHexString(content.getValue());
     }
 
     /**
