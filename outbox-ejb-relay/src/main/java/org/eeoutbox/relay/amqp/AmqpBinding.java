@@ -6,9 +6,12 @@ import java.util.Map;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** Validates the channels of SmallRye's AMQP 1.0 connector. */
 public final class AmqpBinding implements BrokerBinding {
+
+    private static final String ANONYMOUS = "use-anonymous-sender";
 
     /** For the service loader. */
     public AmqpBinding() {}
@@ -31,7 +34,9 @@ public final class AmqpBinding implements BrokerBinding {
     /** The relay traces sends itself, and the connector's tracing fails where OpenTelemetry is missing. */
     @Override
     public Map<String, String> channelDefaults(ChannelAttributes channel) {
-        return Map.of("tracing-enabled", "false");
+        return hasTemplate(channel)
+                ? Map.of("tracing-enabled", "false", ANONYMOUS, "true")
+                : Map.of("tracing-enabled", "false");
     }
 
     @Override
@@ -45,6 +50,37 @@ public final class AmqpBinding implements BrokerBinding {
         long seconds = channel.number("retry-on-fail-interval").orElse(5L);
         long connectMillis = channel.number("connect-timeout").orElse(1_000L);
         Duration timeout = Duration.ofSeconds(seconds * retries).plusMillis(connectMillis * (retries + 1));
-        return new AmqpChannel(channel, channel.value("address").orElse(channel.channel()), timeout);
+        return new AmqpChannel(
+                channel,
+                addresses(channel),
+                timeout,
+                new AmqpChannel.Format(
+                        hasTemplate(channel),
+                        flag(channel, "duplicate-detection"),
+                        flag(channel, "jms-compatible-names")));
+    }
+
+    private static DestinationTemplate addresses(ChannelAttributes channel) {
+        String attribute = DestinationTemplate.ATTRIBUTE;
+        if (hasTemplate(channel)) {
+            channel.require(ANONYMOUS, "", "any other link has only one address", "true");
+            channel.check(
+                    "address",
+                    channel.value("address").isEmpty(),
+                    "unset, since '" + attribute + "' names the addresses");
+        }
+        return DestinationTemplate.of(
+                channel, attribute, channel.value("address").orElse(channel.channel()));
+    }
+
+    private static boolean hasTemplate(ChannelAttributes channel) {
+        return channel.value(DestinationTemplate.ATTRIBUTE).isPresent();
+    }
+
+    private static boolean flag(ChannelAttributes channel, String attribute) {
+        String value = channel.value(attribute).orElse("false").toLowerCase(Locale.ROOT);
+        boolean on = value.matches("true|yes|y|on|1");
+        channel.check(attribute, on || value.matches("false|no|n|off|0"), "true or false");
+        return on;
     }
 }

@@ -18,6 +18,7 @@ import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.eeoutbox.spi.broker.ConnectorControl;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.TcpProbe;
 
 /**
@@ -26,8 +27,17 @@ import org.eeoutbox.spi.broker.TcpProbe;
  * a null value without a media type. The message id is the event's, for brokers that drop what they have seen; the group is
  * the aggregate, for brokers that give a group to one consumer at a time. Messages are durable.
  */
-record AmqpChannel(ChannelAttributes channel, String address, Duration deliveryTimeout)
+record AmqpChannel(ChannelAttributes channel, DestinationTemplate address, Duration deliveryTimeout, Format format)
         implements BoundChannel, ConnectorControl {
+
+    /**
+     * What a message carries.
+     *
+     * @param addressed its own address, about which the connector warns on a link that has one
+     * @param duplicateId the property for Artemis's duplicate detection
+     * @param jmsNames attributes as {@code cloudEvents_*}, since a JMS property's name cannot contain a colon
+     */
+    record Format(boolean addressed, boolean duplicateId, boolean jmsNames) {}
 
     private static final String REJECTED = "message rejected (REJECTED)";
     private static final List<String> OF_BROKER = List.of("amqp:resource-limit-exceeded", "amqp:unauthorized-access");
@@ -40,11 +50,19 @@ record AmqpChannel(ChannelAttributes channel, String address, Duration deliveryT
         OutboxMessage source = event.message();
         byte[] payload = source.payload().orElse(null);
         Map<String, Object> properties = new LinkedHashMap<>(source.headers());
+        String prefix = format.jmsNames() ? "cloudEvents_" : "cloudEvents:";
+        String alias = format.jmsNames() ? "cloudEvents:" : "cloudEvents_";
         cloudEvent.forEach(event, (name, value) -> {
-            properties.put("cloudEvents:" + name, value);
-            properties.replace("cloudEvents_" + name, value); // The same attribute to a consumer.
+            properties.put(prefix + name, value);
+            properties.replace(alias + name, value); // The same attribute to a consumer.
         });
+        if (format.duplicateId()) {
+            properties.put("_AMQ_DUPL_ID", cloudEvent.deduplicationId(event));
+        }
         Message message = Proton.message();
+        if (format.addressed()) {
+            message.setAddress(destination(event));
+        }
         message.setDurable(true);
         message.setMessageId(event.id().toString());
         message.setGroupId(source.aggregateId());
@@ -64,6 +82,10 @@ record AmqpChannel(ChannelAttributes channel, String address, Duration deliveryT
         String text = String.valueOf(failure.getMessage());
         if (!failure.getClass().getName().startsWith("io.vertx.") || !text.startsWith(REJECTED)) {
             return Optional.empty();
+        }
+        if (!address.isConstant()
+                && (text.contains("amqp:not-found") || OF_BROKER.stream().anyMatch(text::contains))) {
+            return Optional.of(Trouble.DESTINATION);
         }
         if (OF_BROKER.stream().anyMatch(text::contains)) {
             return Optional.of(Trouble.CHANNEL);
@@ -95,12 +117,17 @@ record AmqpChannel(ChannelAttributes channel, String address, Duration deliveryT
     }
 
     @Override
+    public Optional<DestinationTemplate> template() {
+        return Optional.of(address);
+    }
+
+    @Override
     public String system() {
         return "amqp";
     }
 
     @Override
     public String destination(OutboxEvent event) {
-        return address;
+        return address.resolve(event);
     }
 }

@@ -40,6 +40,9 @@ record BrokerFailures(BoundChannel channel) {
     }
 
     private Optional<Trouble> known(Throwable cause) {
+        if (cause instanceof Destinations.UnavailableException) {
+            return Optional.of(Trouble.DESTINATION);
+        }
         boolean disconnected = cause instanceof IOException || cause instanceof CancelledChannelException;
         return channel.classify(cause).or(() -> disconnected ? Optional.of(Trouble.CHANNEL) : Optional.empty());
     }

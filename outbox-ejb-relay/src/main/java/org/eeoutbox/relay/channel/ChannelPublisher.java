@@ -14,6 +14,11 @@ record ChannelPublisher(Map<String, ChannelSender> senders) implements Publisher
     }
 
     @Override
+    public CompletionStage<Void> replay(OutboxEvent event) {
+        return senders.get(event.channel()).replay(event);
+    }
+
+    @Override
     public void heartbeat() {
         senders.values().forEach(ChannelSender::heartbeat);
     }

@@ -13,6 +13,7 @@ import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BrokerBinding;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** Finds each channel's broker binding and lets it validate the channel. */
 final class ChannelReader {
@@ -62,6 +63,7 @@ final class ChannelReader {
         if (!withDefaults) {
             requireListed(MessagingKeys.channel(channel), key);
         }
+        requireExpanded(MessagingKeys.channel(channel) + DestinationTemplate.ATTRIBUTE);
         try {
             BrokerBinding binding = binding(key, connector);
             Attributes configured = new Attributes(sources, channel, connector, List.of(), Map.of());
@@ -79,13 +81,24 @@ final class ChannelReader {
                 bindings.stream().filter(each -> each.supports(connector)).toList();
         if (found.isEmpty()) {
             String known = bindings.stream().map(BrokerBinding::name).collect(Collectors.joining(" or "));
-            throw ConfigReader.invalid(key, connector, "a connector for " + known);
+            throw ConfigReader.invalid(key, connector, "a connector for " + known + UnsafeConnectors.advice(connector));
         }
         if (found.size() > 1 && found.get(0).priority() == found.get(1).priority()) {
             throw new OutboxConfigurationException("The connector '" + connector + "' has two broker bindings, "
                     + found.subList(0, 2) + "; remove one, or give it another priority.");
         }
         return found.get(0);
+    }
+
+    /** Config hides a value with an unknown expression, which would send all events to the default destination. */
+    private void requireExpanded(String key) {
+        if (sources.config().text(key).isEmpty() && sources.config().keys().contains(key)) {
+            String raw = config.getConfigValue(key).getRawValue();
+            if (raw != null && raw.matches(".*\\$\\{[^:}]*}.*")) {
+                throw ConfigReader.invalid(
+                        key, raw, "free of unset properties; write {aggregateType} and {eventType} without $");
+            }
+        }
     }
 
     /** Reactive Messaging goes by the list of keys, where some servers have environment variables only as written. */

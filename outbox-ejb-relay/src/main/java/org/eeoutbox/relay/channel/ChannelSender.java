@@ -24,6 +24,7 @@ final class ChannelSender {
     private final CloudEventAttributes cloudEvent;
     private final ChannelConnector connector;
     private final ConnectorBuffer firstBuffer;
+    private final @Nullable Destinations destinations;
     private volatile @Nullable Connection current;
 
     /** Stays open until the next replacement, since it may still ack what it has. */
@@ -36,9 +37,28 @@ final class ChannelSender {
         this.cloudEvent = new CloudEventAttributes(source);
         this.connector = new ChannelConnector(channel, beans);
         this.firstBuffer = firstBuffer;
+        this.destinations = channel.bound()
+                .template()
+                .filter(template -> !template.isConstant())
+                .map(template -> new Destinations(channel.bound(), template, System::nanoTime))
+                .orElse(null);
     }
 
     CompletionStage<Void> send(OutboxEvent event) {
+        return route(event, cloudEvent);
+    }
+
+    CompletionStage<Void> replay(OutboxEvent event) {
+        return route(event, cloudEvent.forReplay());
+    }
+
+    private CompletionStage<Void> route(OutboxEvent event, CloudEventAttributes attributes) {
+        return destinations == null
+                ? transmit(event, attributes)
+                : destinations.send(event, routed -> transmit(routed, attributes));
+    }
+
+    private CompletionStage<Void> transmit(OutboxEvent event, CloudEventAttributes attributes) {
         Connection known = current;
         Connection connection = known == null ? first() : known;
         boolean stalled = connection.buffer.isStalled();
@@ -50,7 +70,7 @@ final class ChannelSender {
                 connection.buffer.clear();
             }
         }
-        return Objects.requireNonNull(current).send(event);
+        return Objects.requireNonNull(current).send(event, attributes);
     }
 
     /** A stuck client causes no further sends, so it has to be found from outside. */
@@ -113,9 +133,9 @@ final class ChannelSender {
         }
 
         @SuppressWarnings("unchecked")
-        CompletionStage<Void> send(OutboxEvent event) {
+        CompletionStage<Void> send(OutboxEvent event, CloudEventAttributes attributes) {
             return buffer.publish(event, entry -> {
-                Object made = channel.bound().message(event, cloudEvent);
+                Object made = channel.bound().message(event, attributes);
                 sink.send(
                         made instanceof Message
                                 ? ((Message<Object>) made)

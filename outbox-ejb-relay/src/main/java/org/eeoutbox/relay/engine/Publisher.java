@@ -16,6 +16,11 @@ public interface Publisher {
      */
     CompletionStage<Void> publish(OutboxEvent event);
 
+    /** Like {@link #publish}, for an intended duplicate that the broker must not drop. */
+    default CompletionStage<Void> replay(OutboxEvent event) {
+        return publish(event);
+    }
+
     /** Lets the publisher inspect its clients. Called with each {@link Relay#heartbeat}, by one thread at a time. */
     default void heartbeat() {}
 

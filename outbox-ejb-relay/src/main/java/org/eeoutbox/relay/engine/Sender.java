@@ -14,6 +14,8 @@ final class Sender {
     /** How often an event has to fail beside others that are confirmed until it is its own fault. */
     private static final int PROOFS = 2;
 
+    private static final Set<Trouble> NOT_THE_EVENTS = Set.of(Trouble.CHANNEL, Trouble.DESTINATION);
+
     private final Channel channel;
     private final RelayContext relay;
     private final LongSupplier clock;
@@ -90,7 +92,9 @@ final class Sender {
         send.batch.move(send, SendState.SENT);
         relay.listeners().sent(send.event);
         try {
-            CompletionStage<Void> answer = relay.publisher().publish(send.event);
+            CompletionStage<Void> answer = send.claimed.isReplay()
+                    ? relay.publisher().replay(send.event)
+                    : relay.publisher().publish(send.event);
             answer.whenComplete(send);
         } catch (VirtualMachineError e) {
             throw e;
@@ -127,7 +131,7 @@ final class Sender {
             // It has timed out, and a later claim may have sent the event again.
             if (failure == null) {
                 relay.listeners().ackedTooLate(send.event);
-            } else if (relay.failures().sort(send.event, failure) == Trouble.CHANNEL) {
+            } else if (NOT_THE_EVENTS.contains(relay.failures().sort(send.event, failure))) {
                 channel.suspects().excuse(send.event.id());
             }
         } else if (failure == null) {
@@ -158,6 +162,10 @@ final class Sender {
         switch (trouble) {
             case EVENT, PERMANENT ->
                 send.batch.fail(send, failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT));
+            case DESTINATION ->
+                send.batch.fail(
+                        send,
+                        failures.later(send.claimed, cause, channel.suspects().postponed(send.event.id())));
             default -> uncertain(send, cause, trouble == Trouble.CHANNEL, timedOut);
         }
     }

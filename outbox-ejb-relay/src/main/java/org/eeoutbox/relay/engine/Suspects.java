@@ -73,6 +73,17 @@ final class Suspects {
                 event, (id, known) -> new Suspicion(known.confirmations(), true, known.repeats(), true));
     }
 
+    /** Counts the failures of an event's destination, from 1. Beyond what is remembered, events back off the longest. */
+    synchronized int postponed(UUID event) {
+        Suspicion known = suspicions.get(event);
+        if (known == null && suspicions.size() >= MOST) {
+            return MOST;
+        }
+        int times = known == null ? 1 : known.repeats() + 1;
+        suspicions.put(event, new Suspicion(confirmations, true, times, true));
+        return times;
+    }
+
     /** Whether a silence that follows is taken for the channel's fault as well. */
     synchronized boolean isExcused(UUID event) {
         Suspicion known = suspicions.get(event);

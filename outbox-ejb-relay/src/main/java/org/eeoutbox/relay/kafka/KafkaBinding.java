@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's. */
 public final class KafkaBinding implements BrokerBinding {
@@ -53,8 +54,29 @@ public final class KafkaBinding implements BrokerBinding {
             defaults.put("max.block.ms", Long.toString(LONGEST_BLOCK_MS));
             channel.global("kafka.bootstrap.servers").ifPresent(servers -> defaults.put("bootstrap.servers", servers));
         }
+        if (!topics(channel).isConstant()) {
+            // A send to a missing topic blocks the sends to all others for this long.
+            defaults.put("max.block.ms", "1000");
+        }
         defaults.replaceAll((attribute, value) -> channel.value(attribute).orElse(value));
         return defaults;
+    }
+
+    private static DestinationTemplate topics(ChannelAttributes channel) {
+        String attribute = DestinationTemplate.ATTRIBUTE;
+        Optional<String> topic = channel.value("topic");
+        channel.check(
+                "topic", !topic.orElse("").contains("{"), "a plain name; put placeholders into '" + attribute + "'");
+        DestinationTemplate topics = DestinationTemplate.of(channel, attribute, topic.orElse(channel.channel()));
+        if (channel.value(attribute).isPresent()) {
+            // Liberty's connector would prefer it to each record's topic.
+            channel.check("topic", topic.isEmpty(), "unset, since '" + attribute + "' names the topics");
+            channel.check(
+                    attribute,
+                    topics.fixedText().matches("[A-Za-z0-9._-]{0,249}"),
+                    "a topic name: up to 249 ASCII letters, digits, dots, underscores and hyphens");
+        }
+        return topics;
     }
 
     private static boolean isSmallRye(ChannelAttributes channel) {
@@ -86,7 +108,7 @@ public final class KafkaBinding implements BrokerBinding {
         } else {
             warnOfLiberty(channel);
         }
-        return new KafkaChannel(channel, servers.orElse(""));
+        return new KafkaChannel(channel, topics(channel), servers.orElse(""));
     }
 
     private static void checkProducer(ChannelAttributes channel) {

@@ -16,6 +16,7 @@ import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.eeoutbox.spi.broker.ConnectorControl;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.TcpProbe;
 
 /**
@@ -25,15 +26,15 @@ import org.eeoutbox.spi.broker.TcpProbe;
  */
 final class KafkaChannel implements BoundChannel {
 
-    private final String topic;
+    private final DestinationTemplate topic;
     private final String servers;
     private final Duration deliveryTimeout;
     private final Optional<ConnectorControl> control;
     private final BrokerClock clock = new BrokerClock(System::nanoTime);
     private final Map<String, String> keys = new ConcurrentHashMap<>();
 
-    KafkaChannel(ChannelAttributes channel, String servers) {
-        this.topic = channel.value("topic").orElse(channel.channel());
+    KafkaChannel(ChannelAttributes channel, DestinationTemplate topic, String servers) {
+        this.topic = topic;
         this.servers = servers;
         this.deliveryTimeout =
                 Duration.ofMillis(channel.number("delivery.timeout.ms").orElse(120_000L));
@@ -47,7 +48,7 @@ final class KafkaChannel implements BoundChannel {
         OutboxMessage message = event.message();
         byte[] payload = message.payload().orElse(null);
         ProducerRecord<String, byte[]> kafkaRecord =
-                new ProducerRecord<>(topic, null, clock.timestamp(), message.aggregateId(), payload);
+                new ProducerRecord<>(destination(event), null, clock.timestamp(), message.aggregateId(), payload);
         Headers headers = kafkaRecord.headers();
         cloudEvent.forEach(
                 event, (name, value) -> headers.add(keys.computeIfAbsent(name, bare -> "ce_" + bare), utf8(value)));
@@ -65,7 +66,7 @@ final class KafkaChannel implements BoundChannel {
 
     @Override
     public Optional<Trouble> classify(Throwable failure) {
-        return KafkaFailures.classify(failure);
+        return topic.isConstant() ? KafkaFailures.classify(failure) : KafkaFailures.classifyPerTopic(failure);
     }
 
     @Override
@@ -73,7 +74,8 @@ final class KafkaChannel implements BoundChannel {
         if (clock.adjust(failure)) {
             RelayLog.CLOCK_SKEW.log(topic, failure.getMessage());
         }
-        return KafkaFailures.mayBreakNewProducer(failure);
+        return KafkaFailures.mayBreakNewProducer(failure)
+                && !classify(failure).equals(Optional.of(Trouble.DESTINATION));
     }
 
     @Override
@@ -87,13 +89,18 @@ final class KafkaChannel implements BoundChannel {
     }
 
     @Override
+    public Optional<DestinationTemplate> template() {
+        return Optional.of(topic);
+    }
+
+    @Override
     public String system() {
         return "kafka";
     }
 
     @Override
     public String destination(OutboxEvent event) {
-        return topic;
+        return topic.resolve(event);
     }
 
     /** How long this version of Kafka's client waits for more: not at all before version 4, and 5 ms from there on. */

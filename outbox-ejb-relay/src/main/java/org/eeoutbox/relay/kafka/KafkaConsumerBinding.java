@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.spi.broker.ConsumerBinding;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** Configures the incoming channels of SmallRye's and Open Liberty's Kafka connectors. */
 public final class KafkaConsumerBinding implements ConsumerBinding {
@@ -39,6 +41,10 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
             defaults.put("poll-timeout", "100");
             // Otherwise the connector fails the channel once an event has been retried for a minute.
             defaults.put("throttled.unprocessed-record-max-age.ms", "0");
+            if (Boolean.parseBoolean(incoming.attributes().get("pattern"))) {
+                // By default it takes five minutes to find a new topic.
+                defaults.put("metadata.max.age.ms", "5000");
+            }
             for (String map :
                     List.of(incoming.attributes().getOrDefault(MAP, incoming.name()), "default-kafka-broker")) {
                 defaults.keySet().removeAll(incoming.maps().apply(map).keySet());
@@ -61,6 +67,29 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
         if (!outgoing.maps().apply(outgoing.name()).isEmpty()) {
             incoming.putIfAbsent(MAP, outgoing.name());
         }
+        // An environment variable is listed with dots.
+        String template = outgoing.attributes()
+                .getOrDefault(
+                        DestinationTemplate.ATTRIBUTE, outgoing.attributes().get("destination.template"));
+        if (template != null) {
+            DestinationTemplate topics = parse(template);
+            if (topics.isConstant()) {
+                incoming.put("topic", template);
+            } else if (template.startsWith("{") || outgoing.connector().contains("liberty")) {
+                // Without a prefix a pattern matches dead letters and others' topics. Liberty has no patterns.
+                return Optional.empty();
+            } else {
+                incoming.putAll(Map.of("topic", topics.regex(), "pattern", "true"));
+            }
+        }
         return Optional.of(incoming);
+    }
+
+    private static DestinationTemplate parse(String template) {
+        try {
+            return DestinationTemplate.parse(template);
+        } catch (IllegalArgumentException e) {
+            throw new OutboxConfigurationException(String.valueOf(e.getMessage()));
+        }
     }
 }

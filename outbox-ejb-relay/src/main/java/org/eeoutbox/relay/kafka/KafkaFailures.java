@@ -18,6 +18,9 @@ import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedCompressionTypeException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -58,6 +61,17 @@ final class KafkaFailures {
         return neighbour || OF_CHANNEL.stream().anyMatch(type -> type.isInstance(failure))
                 ? Optional.of(Trouble.CHANNEL)
                 : Optional.empty();
+    }
+
+    /** For a channel with several topics. A missing one is a timeout that has the broker's response as its cause. */
+    static Optional<Trouble> classifyPerTopic(Throwable failure) {
+        Throwable cause = failure instanceof TimeoutException ? failure.getCause() : failure;
+        if (cause instanceof InvalidTopicException) {
+            return Optional.of(Trouble.PERMANENT); // The event's own types have made the name.
+        }
+        return cause instanceof UnknownTopicOrPartitionException || cause instanceof TopicAuthorizationException
+                ? Optional.of(Trouble.DESTINATION)
+                : classify(failure);
     }
 
     /**

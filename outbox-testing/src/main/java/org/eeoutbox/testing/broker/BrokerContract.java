@@ -256,6 +256,22 @@ public abstract class BrokerContract extends RelayFixture {
         assertInOrder("frozen", 12 + 5 + 12);
     }
 
+    /** The broker's duplicate detection must let it pass. */
+    @Test
+    void aReplayedEventArrivesAgain() throws Exception {
+        String id = append("replay", "a", new byte[1], null).toString();
+        createAndStart("replay");
+        awaitDrained();
+        for (int i = 0; i < 2; i++) {
+            tables.replayAll();
+            awaitDrained();
+        }
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(arrivals("replay")).extracting(Arrival::id).startsWith(id, id, id));
+    }
+
     @Test
     void twentyHotAggregatesArriveInOrder() throws Exception {
         for (int sequence = 1; sequence <= 25; sequence++) {

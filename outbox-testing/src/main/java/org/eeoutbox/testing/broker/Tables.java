@@ -5,12 +5,17 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
 import org.eeoutbox.spi.OutboxStore;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +78,13 @@ final class Tables {
             row.next();
             return row.getLong(1);
         }
+    }
+
+    void replayAll() {
+        EventCriteria all = EventCriteria.in(EventState.PUBLISHED).between(Instant.EPOCH, Instant.now());
+        new OperationsDatabase(pool, new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT))
+                .as("test")
+                .replay(all, Intent.because("test"), progress -> {});
     }
 
     Set<String> quarantined() throws SQLException {

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,11 +23,14 @@ import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorLiteral;
 import org.eeoutbox.lab.ArtemisBroker;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Over SmallRye's AMQP 1.0 connector, with Artemis. */
 class AmqpChannelIT extends BrokerContract {
@@ -41,7 +45,7 @@ class AmqpChannelIT extends BrokerContract {
         broker = new ArtemisBroker(
                 System.getProperty("java.class.path"),
                 List.of(RejectingPlugin.class.getName()),
-                List.of("small", "rejecting", "neighbour"));
+                List.of("small", "rejecting", "neighbour", "unsettled", "undetected"));
         client = AmqpClient.create(new AmqpClientOptions().setHost("127.0.0.1").setPort(broker.port()));
     }
 
@@ -57,7 +61,7 @@ class AmqpChannelIT extends BrokerContract {
                 Map.entry("connector", "smallrye-amqp"),
                 Map.entry("host", "127.0.0.1"),
                 Map.entry("port", Integer.toString(broker.port())),
-                Map.entry("address", channel),
+                Map.entry("duplicate-detection", "true"),
                 Map.entry("retry-on-fail-attempts", "1"),
                 Map.entry("retry-on-fail-interval", "1"),
                 Map.entry("reconnect-interval", "1"),
@@ -84,6 +88,30 @@ class AmqpChannelIT extends BrokerContract {
                 .hasSizeLessThanOrEqualTo(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"unsettled, true", "undetected, false"})
+    void anAckThatIsNeverSettledCausesADuplicateUnlessArtemisDetectsIt(String channel, boolean detection)
+            throws Exception {
+        settings.put("mp.messaging.outgoing." + channel + ".duplicate-detection", Boolean.toString(detection));
+        String id = append(channel, "a", new byte[1], null).toString();
+        discardSettlements(true);
+        start(channel);
+        pollUntil(() -> acks() > 0);
+        stopApplication();
+        discardSettlements(false);
+        start(channel);
+        awaitDrained();
+        int sent = acks();
+        String last = append(channel, "b", new byte[1], null).toString();
+        awaitDrained();
+
+        eventually().until(() -> arrivals(channel).stream().map(Arrival::id).anyMatch(last::equals));
+        assertThat(sent).isGreaterThan(1);
+        assertThat(arrivals(channel))
+                .filteredOn(arrival -> arrival.id().equals(id))
+                .hasSize(detection ? 1 : sent);
+    }
+
     /** The application's own channels, beside the outbox. */
     @Singleton
     public static class Neighbour {
@@ -105,6 +133,8 @@ class AmqpChannelIT extends BrokerContract {
             settings.put("mp.messaging.outgoing.own-out." + key, value);
             settings.put("mp.messaging.incoming.own-in." + key, value);
         });
+        settings.put("mp.messaging.outgoing.own-out.address", "neighbour");
+        settings.put("mp.messaging.incoming.own-in.address", "neighbour");
         start("rejecting", Neighbour.class);
         appendRefused("rejecting", "rejected");
         awaitDrained();
@@ -125,6 +155,11 @@ class AmqpChannelIT extends BrokerContract {
     @Override
     protected void createDestination(String name) {
         broker.createQueue(name);
+    }
+
+    @Override
+    protected Optional<String> templateAttribute() {
+        return Optional.of(DestinationTemplate.ATTRIBUTE);
     }
 
     @Override

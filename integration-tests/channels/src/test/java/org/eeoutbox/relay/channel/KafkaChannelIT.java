@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -38,6 +39,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
+import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
@@ -241,6 +243,16 @@ class KafkaChannelIT extends BrokerContract {
         assertThat(arrivals("narrow").stream().map(Arrival::id).distinct()).hasSize(1000);
     }
 
+    @Test
+    void anEventWhoseTopicNameIsTooLongIsQuarantined() throws Exception {
+        more.put(DestinationTemplate.ATTRIBUTE, "x".repeat(245) + "{aggregateType}");
+        UUID id = append("long", "a", new byte[1], null);
+        start("long");
+        awaitDrained();
+
+        assertThat(quarantined()).containsExactly(id.toString());
+    }
+
     private static void createTopic(String name, Map<String, String> config) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 1).configs(config)))
@@ -292,6 +304,11 @@ class KafkaChannelIT extends BrokerContract {
     @Override
     protected void createDestination(String name) {
         broker.createTopic(name, 3);
+    }
+
+    @Override
+    protected Optional<String> templateAttribute() {
+        return Optional.of(DestinationTemplate.ATTRIBUTE);
     }
 
     @Override
