@@ -17,7 +17,7 @@
   <httpEndpoint id="defaultHttpEndpoint" httpPort="${http.port}" httpsPort="-1"/>
 
   <library id="h2">
-    <fileset dir="${server.config.dir}" includes="h2*.jar"/>
+    <file name="${server.config.dir}/h2.jar"/>
   </library>
   <dataSource id="DefaultDataSource">
     <jdbcDriver libraryRef="h2"/>
