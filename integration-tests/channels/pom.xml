@@ -25,11 +25,6 @@
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-jpa</artifactId>
       <scope>test</scope>
     </dependency>
@@ -114,6 +109,12 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <!-- After SmallRye, whose Message has more methods than the specification's. -->
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-testing</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

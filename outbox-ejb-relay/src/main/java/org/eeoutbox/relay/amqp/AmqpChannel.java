@@ -40,7 +40,10 @@ record AmqpChannel(ChannelAttributes channel, DestinationTemplate address, Durat
     record Format(boolean addressed, boolean duplicateId, boolean jmsNames) {}
 
     private static final String REJECTED = "message rejected (REJECTED)";
-    private static final List<String> OF_BROKER = List.of("amqp:resource-limit-exceeded", "amqp:unauthorized-access");
+
+    /** Artemis reports a missing address with the condition "failed" and one of these two codes. */
+    private static final List<String> OF_BROKER =
+            List.of("amqp:resource-limit-exceeded", "amqp:unauthorized-access", "AMQ119002", "AMQ229203");
 
     /** RabbitMQ names no condition when a queue is full. */
     private static final List<String> AMBIGUOUS = List.of("amqp:internal-error", "amqp:not-found", REJECTED + ": null");

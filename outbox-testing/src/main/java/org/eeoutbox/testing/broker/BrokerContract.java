@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The tests that a {@link org.eeoutbox.spi.broker.BrokerBinding} and its connector must pass. A subclass starts one real
  * broker for all tests, with automatic creation of destinations off. The class path needs outbox-jpa, outbox-ejb-relay
- * and SmallRye Reactive Messaging.
+ * and, ahead of outbox-testing, SmallRye Reactive Messaging.
  */
 public abstract class BrokerContract extends RelayFixture {
 
