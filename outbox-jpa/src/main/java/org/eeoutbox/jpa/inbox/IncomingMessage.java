@@ -16,6 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.spi.EventClasses;
 
@@ -52,7 +53,7 @@ record IncomingMessage(Message<?> message) {
         boolean hasMetadata = parts.stream().anyMatch(part -> Headers.isAuthoritative(part.getClass()));
         parts.add(message.getPayload());
         if (!hasMetadata) {
-            wrapped(application).ifPresent(parts::add);
+            ofOwnConnector().or(() -> wrapped(application)).ifPresent(parts::add);
         }
         return new Carriers(parts.stream());
     }
@@ -68,6 +69,15 @@ record IncomingMessage(Message<?> message) {
             return (Iterable<?>) metadata.invoke(message);
         } catch (ReflectiveOperationException e) {
             return List.of();
+        }
+    }
+
+    /** A connector that uses only the specification's API has no other way to pass headers. */
+    private Optional<Object> ofOwnConnector() {
+        try {
+            return Optional.ofNullable(message.unwrap(EventMetadata.class));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 

@@ -32,6 +32,9 @@ final class TransportMetadata implements EventMetadata {
                     structured.get().data(byte[].class));
         }
         for (Object carrier : carriers) {
+            if (carrier instanceof EventMetadata metadata) {
+                return new Envelope(metadata, bytes(payload));
+            }
             HeaderReader reader = Headers.reader(carrier.getClass());
             Optional<String> prefix = Headers.prefix(carrier);
             if (prefix.isPresent()) {
