@@ -17,6 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>Kafka*IT</it.default>
     <it.smoke>Amqp*IT</it.smoke>
+    <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
     <kafka.old.phase>integration-test</kafka.old.phase>
@@ -184,8 +185,15 @@
 
   <profiles>
     <profile>
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
       <id>smoke</id>
       <properties>
+        <excludedGroups/>
         <kafka.old.phase>none</kafka.old.phase>
       </properties>
     </profile>
@@ -197,6 +205,7 @@
         </property>
       </activation>
       <properties>
+        <excludedGroups/>
         <kafka.old.phase>none</kafka.old.phase>
       </properties>
     </profile>

@@ -1,5 +1,9 @@
 package org.eeoutbox.testing.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,5 +27,16 @@ public record Arrival(
      */
     public String id() {
         return Objects.requireNonNull(attributes.get("id"), "The message has no CloudEvents id.");
+    }
+
+    /** Duplicates pass; a first delivery out of order fails. */
+    static void assertOrder(List<Arrival> arrivals) {
+        Map<String, Integer> last = new HashMap<>();
+        for (Arrival arrival : arrivals) {
+            int sequence = Integer.parseInt(arrival.attributes().get("sequence"));
+            int before = last.getOrDefault(arrival.key(), 0);
+            assertThat(sequence).as(arrival.key()).isLessThanOrEqualTo(before + 1);
+            last.put(arrival.key(), Math.max(before, sequence));
+        }
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -230,6 +230,7 @@ public abstract class BrokerContract extends RelayFixture {
 
     /** Finds connectors that ack on write, or match a new connection's confirms to the old one's messages. */
     @Test
+    @Tag("slow")
     void noSettledEventIsAbsentAfterAFrozenBrokerIsKilled() throws Exception {
         createAndStart("frozen");
         appendEach("frozen", "thing", 12, 1);
@@ -300,6 +301,7 @@ public abstract class BrokerContract extends RelayFixture {
     }
 
     @Test
+    @Tag("slow")
     void eventsWaitForAMissingDestination() throws Exception {
         appendEach("missing", "thing", 2, 1);
         start("missing");
@@ -311,6 +313,7 @@ public abstract class BrokerContract extends RelayFixture {
     }
 
     @Test
+    @Tag("slow")
     void eventsWaitWhileTheCredentialsAreWrong() throws Exception {
         Map<String, String> correct = Map.copyOf(settings);
         wrongCredentials().forEach((name, value) -> settings.put("mp.messaging.outgoing.credentials." + name, value));
@@ -328,6 +331,7 @@ public abstract class BrokerContract extends RelayFixture {
 
     /** The events for the missing destination come first, and fill more than a batch in every shard. */
     @Test
+    @Tag("slow")
     void aTemplateRoutesEventsPastAMissingDestination() throws Exception {
         assumeTrue(templateAttribute().isPresent(), "The binding has no destination template.");
         settings.put("mp.messaging.outgoing.routed." + templateAttribute().orElseThrow(), "routed.{aggregateType}");
@@ -388,13 +392,7 @@ public abstract class BrokerContract extends RelayFixture {
                 .untilAsserted(() -> assertThat(
                                 arrivals(destination).stream().map(Arrival::id).distinct())
                         .hasSize(events));
-        Map<String, Integer> last = new HashMap<>();
-        for (Arrival arrival : arrivals(destination)) {
-            int sequence = Integer.parseInt(arrival.attributes().get("sequence"));
-            int before = last.getOrDefault(arrival.key(), 0);
-            assertThat(sequence).as(arrival.key()).isLessThanOrEqualTo(before + 1);
-            last.put(arrival.key(), Math.max(before, sequence));
-        }
+        Arrival.assertOrder(arrivals(destination));
         assertThat(tables.count("outbox_quarantine")).isZero();
     }
 }
