@@ -60,6 +60,11 @@ final class LocalPublisher implements Publisher {
         return result;
     }
 
+    @Override
+    public CompletionStage<Void> replay(OutboxEvent event) {
+        return isLocal(event.channel()) ? publish(event) : brokers.replay(event);
+    }
+
     /** A consumer may have hidden the cause of its failure, so the database is probed too. */
     private Throwable blame(Throwable failure) {
         if (!Outages.caused(failure) && (stopping || !pool.isAvailable())) {
