@@ -8,6 +8,7 @@ import io.smallrye.reactive.messaging.ce.impl.DefaultIncomingCloudEventMetadata;
 import io.smallrye.reactive.messaging.jms.IncomingJmsMessageMetadata;
 import io.smallrye.reactive.messaging.kafka.api.IncomingKafkaRecordMetadata;
 import io.vertx.amqp.AmqpMessage;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import jakarta.jms.JMSException;
 import java.lang.reflect.Proxy;
@@ -19,11 +20,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.Envelope;
 import org.junit.jupiter.api.Test;
 
 /** The same event in what each connector hands over. */
@@ -64,6 +67,26 @@ class HeadersTest {
             AmqpMessage message = proxy(AmqpMessage.class, Map.of("applicationProperties", properties));
             assertThat(Headers.read(new IncomingAmqpMetadata(message))).contains(EVENT);
         }
+    }
+
+    @Test
+    void aTypedConsumerOfAmqpGetsTheExactBodyAndNoHeadersFromIt() {
+        byte[] body = "{\"total\":1.50}".getBytes(StandardCharsets.UTF_8);
+        JsonObject properties = new JsonObject().put("cloudEvents:id", "7").put("tenant", "acme");
+        AmqpMessage message = AmqpMessage.create()
+                .applicationProperties(properties)
+                .withBufferAsBody(Buffer.buffer(body))
+                .contentType("application/json")
+                .build();
+        JsonObject parsed = new JsonObject().put("total", 1.5);
+
+        Envelope event = new Carriers(Stream.of(new IncomingAmqpMetadata(message), parsed)).envelope(parsed);
+
+        assertThat(event.payload()).isEqualTo(body);
+        assertThat(event.metadata().id()).isEqualTo("7");
+        assertThat(event.metadata().attribute("datacontenttype")).contains("application/json");
+        assertThat(event.metadata().header("tenant")).contains("acme");
+        assertThat(event.metadata().header("total")).isEmpty();
     }
 
     @Test
