@@ -41,7 +41,7 @@ public enum RelayLog {
             Level.WARNING,
             "Channel '%s' has not acked %s events of shard %s in time; they and their successors "
                     + "wait. Check that the broker is running, is not overloaded, and has the configured "
-                    + "address.%s"),
+                    + "address. On a local channel, look for a slow consumer.%s"),
     /** A duplicate is likely. */
     ACKED_TOO_LATE(
             214, Level.WARNING, "Channel '%s' acked event %s after the send timeout; it may be published twice.%s"),

@@ -249,6 +249,6 @@ public final class Schema {
     }
 
     private static OutboxStoreException unreachable(SQLException e) {
-        return new OutboxStoreException("The outbox could not look at its tables" + SqlErrors.describe(e), e);
+        return new OutboxStoreException("The outbox could not check its tables" + SqlErrors.describe(e), e);
     }
 }
