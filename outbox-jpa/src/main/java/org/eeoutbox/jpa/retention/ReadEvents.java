@@ -17,6 +17,8 @@ import org.eeoutbox.spi.ExternalReader;
 /** Hands the channels to an external reader, and removes the events that it has acked. Thread-safe. */
 public final class ReadEvents implements ExternalReader {
 
+    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+
     private final Transactions transactions;
     private final Schema schema;
     private final Tables tables;
@@ -53,7 +55,8 @@ public final class ReadEvents implements ExternalReader {
 
     @Override
     public synchronized void open() {
-        RetentionDialect.ReaderProgress opened = progress != null ? progress : newProgress();
+        boolean first = progress == null;
+        RetentionDialect.ReaderProgress opened = first ? newProgress() : progress;
         try {
             progress = transactions.run(sql -> {
                 if (!Publishers.requireReader(sql, tables.channels(), tables.shards())) {
@@ -63,6 +66,13 @@ public final class ReadEvents implements ExternalReader {
             });
         } catch (SQLException e) {
             throw failed(e);
+        }
+        if (first && tables.history().isZero()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-133 'outbox.retention' is 0, so an event that the external reader skips is deleted and"
+                            + " cannot be replayed. Kafka Connect skips rejected events with errors.tolerance=all."
+                            + " Set a retention such as 7d.");
         }
     }
 

@@ -40,8 +40,8 @@ public record ReaderSettings(String slot, String publication) {
         if (!SLOT.matcher(slot).matches()) {
             throw new OutboxConfigurationException(
                     "'" + SLOT_KEY + "' is '" + slot + "'; with 'outbox.relay=external' it"
-                            + " must be the name of the replication slot that the reader uses (Debezium's 'slot.name'), or read"
-                            + " events would never be removed.");
+                            + " must be the name of the replication slot that the reader uses (Debezium's 'slot.name'):"
+                            + " 1 to 63 lower-case letters, digits or underscores. Cleanup of published events tracks that slot.");
         }
         return Optional.of(new ReaderSettings(slot, reader.text(PUBLICATION_KEY).orElse(PUBLICATION)));
     }

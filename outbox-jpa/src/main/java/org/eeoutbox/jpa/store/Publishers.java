@@ -39,8 +39,8 @@ public final class Publishers {
         List<String> read = channels(sql, Publisher.EXTERNAL);
         if (!read.isEmpty()) {
             throw new OutboxConfigurationException("An external reader publishes the events of the channels " + read
-                    + "; a relay would publish them a second time. Set outbox.relay=external here as well. To go back to"
-                    + " relays, stop the reader, pause these channels, and start again.");
+                    + "; a relay would duplicate them. Set outbox.relay=external on this node too. To switch to the"
+                    + " built-in relay, stop the reader, pause these channels and restart.");
         }
     }
 
@@ -66,9 +66,9 @@ public final class Publishers {
         sql.update(TO_READER);
         List<String> served = channels(sql, Publisher.RELAY);
         if (!served.isEmpty()) {
-            throw new OutboxConfigurationException("Relays of the outbox serve the channels " + served + " of these"
-                    + " tables, or have left events there; an external reader would publish them a second time, or never."
-                    + " Let the relays publish what is left, pause these channels, stop all nodes, and start again.");
+            throw new OutboxConfigurationException("The built-in relay owns the channels " + served
+                    + " or has unpublished events in them; an external reader would duplicate or miss events."
+                    + " Let the relay drain them, pause these channels, stop all nodes and restart.");
         }
         for (String channel : channels(sql, Publisher.EXTERNAL)) {
             BlockedTable.clearSkipped(sql, channel);

@@ -147,12 +147,12 @@ class PostgreSqlReadEventsIT {
 
     @Test
     void aReaderThatMayHaveMissedSomethingEndsAllRemoval() throws SQLException {
-        missing(DROP_SLOT, "the slot is gone");
-        missing(DROP_SLOT + ";" + SLOT, "the slot was made anew");
-        missing("DROP PUBLICATION dbz_publication", "the publication does not have");
+        missing(DROP_SLOT, "the slot is missing");
+        missing(DROP_SLOT + ";" + SLOT, "the slot was recreated");
+        missing("DROP PUBLICATION dbz_publication", "the publication is missing or omits");
         missing(
                 "DROP PUBLICATION dbz_publication; CREATE PUBLICATION dbz_publication FOR ALL TABLES",
-                "the publication was made anew or altered");
+                "the publication was recreated or altered");
     }
 
     @Test
@@ -168,7 +168,7 @@ class PostgreSqlReadEventsIT {
         assertThat(positions()).hasSize(3);
         assertThat(texts("SELECT reason FROM outbox_audit WHERE action = 'pause'"))
                 .singleElement()
-                .satisfies(text -> assertThat(text).contains("the slot was made anew"));
+                .satisfies(text -> assertThat(text).contains("the slot was recreated"));
     }
 
     /** As while its reader does not work yet. */
@@ -188,7 +188,7 @@ class PostgreSqlReadEventsIT {
         assertThat(positions()).contains("1", "2", "3");
         assertThat(texts("SELECT reason FROM outbox_audit WHERE action = 'pause'"))
                 .singleElement()
-                .satisfies(text -> assertThat(text).contains("the slot was made anew"));
+                .satisfies(text -> assertThat(text).contains("the slot was recreated"));
     }
 
     /** The server counts from zero then, as for a new slot. */
@@ -219,7 +219,7 @@ class PostgreSqlReadEventsIT {
         followTwice(node);
         assertThat(texts("SELECT reason FROM outbox_audit"))
                 .singleElement()
-                .satisfies(text -> assertThat(text).contains("the slot was made anew"));
+                .satisfies(text -> assertThat(text).contains("the slot was recreated"));
     }
 
     /** Otherwise he would end the pause and never hear of what was not read. */
@@ -234,7 +234,7 @@ class PostgreSqlReadEventsIT {
         followTwice(node);
         assertThat(texts("SELECT reason FROM outbox_audit WHERE action = 'pause'"))
                 .singleElement()
-                .satisfies(text -> assertThat(text).contains("the slot is gone"));
+                .satisfies(text -> assertThat(text).contains("the slot is missing"));
     }
 
     private void missing(String accident, String reason) throws SQLException {
@@ -273,7 +273,7 @@ class PostgreSqlReadEventsIT {
         execute("ALTER PUBLICATION dbz_publication SET TABLE outbox_event (id, channel)");
         assertThatThrownBy(() -> node(Duration.ZERO).open())
                 .isInstanceOf(OutboxConfigurationException.class)
-                .hasMessageContaining("the publication does not have all");
+                .hasMessageContaining("the publication is missing or omits inserts or columns");
         execute("ALTER PUBLICATION dbz_publication SET TABLE outbox_event");
         node(Duration.ZERO).open();
     }
@@ -282,7 +282,7 @@ class PostgreSqlReadEventsIT {
     void relaysAndAReaderShutEachOtherOutUntilTheChannelsArePaused() throws SQLException {
         relay().open(Set.of("orders", "audit"));
         insert(1, 1);
-        refused(() -> node(Duration.ZERO).open(), "Relays of the outbox serve the channels [audit, orders]");
+        refused(() -> node(Duration.ZERO).open(), "The built-in relay owns the channels [audit, orders]");
         pause();
         refused(() -> node(Duration.ZERO).open(), "[orders]");
         assertThat(relay().pending(Set.of("orders"))).isEmpty();

@@ -71,20 +71,20 @@ record ReaderPosition(
     /** Why the reader may have missed events that were committed since an earlier look; empty if it has not. */
     Optional<String> gapSince(@Nullable ReaderPosition earlier) {
         if (confirmed < 0) {
-            return Optional.of("the slot is gone or has lost its part of the log");
+            return Optional.of("the slot is missing or invalidated");
         }
         if (published == null) {
-            return Optional.of("the publication does not have all that is inserted into the table");
+            return Optional.of("the publication is missing or omits inserts or columns of the event table");
         }
         if (earlier == null) {
             return Optional.empty();
         }
         if (!published.equals(earlier.published)) {
-            return Optional.of("the publication was made anew or altered");
+            return Optional.of("the publication was recreated or altered");
         }
         // One that is made later keeps nothing older, and has given less.
         return kept >= earlier.written && decoded < earlier.decoded
-                ? Optional.of("the slot was made anew")
+                ? Optional.of("the slot was recreated")
                 : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.db.postgresql;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -28,6 +29,9 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
     private static final int BATCH = 1_000;
     private static final long LONGEST_RUN_NANOS = 10_000_000_000L;
     private static final long PATIENCE_NANOS = 5_000_000_000L;
+
+    /** Five times Kafka Connect's default interval between offset commits. */
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * The parts of channels that an external reader reads, also former ones, whose history can be replayed; a channel that is
@@ -83,6 +87,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
     private @Nullable ReaderPosition unread;
     private long notedAt;
     private boolean nudged;
+    private long nextStallWarning;
     private @Nullable String told;
 
     SlotProgress(
@@ -102,8 +107,8 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
     @Override
     public void requireReady(Sql sql, Names names) throws SQLException {
         ReaderPosition.look(sql, reader).gapSince(null).ifPresent(reason -> {
-            throw new OutboxConfigurationException("An external reader cannot begin: " + reason
-                    + ". Events that are stored before it could would never be read. Run as the table's owner: CREATE"
+            throw new OutboxConfigurationException("An external reader cannot start: " + reason
+                    + ". Events stored now would never be published. Run as the table's owner: CREATE"
                     + " PUBLICATION " + reader.publication() + " FOR TABLE "
                     + names.in("outbox_event")
                     + " WITH (publish = 'insert'); and then, as a role with REPLICATION: SELECT pg_create_logical_replication_slot('"
@@ -131,7 +136,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
             repeat(until, sql -> sql.update(PUT_DUE));
         }
         if (before != null && now.decoded() == 0 && now.hasPassed(before) && isThere(before)) {
-            pause("the slot was made anew before it gave anything");
+            pause("the slot was recreated before it delivered any transaction");
             unread = null;
             return;
         }
@@ -152,12 +157,28 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
                             : dialect.delete(sql, "outbox_event", read));
         } else if (!nudged && nanoClock.getAsLong() - notedAt > PATIENCE_NANOS) {
             nudged = transactions.run(sql -> sql.exists(NUDGE));
+            nextStallWarning = nanoClock.getAsLong() + STALL_TIMEOUT.toNanos();
+        } else if (nudged && nanoClock.getAsLong() - nextStallWarning >= 0) {
+            warnOfStall(now);
         }
         if (done) {
             unread = now;
             notedAt = nanoClock.getAsLong();
             nudged = false;
         }
+    }
+
+    /** Kafka Connect reports a task that waits for a missing topic as RUNNING, so only the slot shows the stall. */
+    private void warnOfStall(ReaderPosition now) {
+        nextStallWarning = nanoClock.getAsLong() + STALL_TIMEOUT.toNanos();
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "OUTBOX-134 The external reader of slot ''{0}'' is more than {1} minutes behind ({2} bytes of WAL)."
+                        + " Its events remain in outbox_event. Check that the connector is running and that its"
+                        + " topics exist, including the heartbeat topic (docs/debezium.md).",
+                reader.slot(),
+                Long.toString(STALL_TIMEOUT.toMinutes()),
+                Long.toString(now.written() - now.confirmed()));
     }
 
     private boolean isThere(ReaderPosition position) throws SQLException {
@@ -182,9 +203,9 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
         if (paused > 0) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "OUTBOX-130 The external reader with the slot ''{0}'' may have missed events: {1}. They are in"
-                            + " outbox_event, from which nothing is removed any more; the channels are paused. Go back"
-                            + " to the outbox''s own relay until they are published (docs/debezium.md).",
+                    "OUTBOX-130 The external reader of slot ''{0}'' may have missed events: {1}. The channels are paused"
+                            + " and cleanup has stopped, so the events remain in outbox_event. Switch to the built-in"
+                            + " relay to publish them (docs/debezium.md).",
                     reader.slot(),
                     reason);
         }
