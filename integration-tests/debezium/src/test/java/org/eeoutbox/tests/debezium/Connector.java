@@ -5,9 +5,7 @@ import io.debezium.engine.DebeziumEngine;
 import io.debezium.engine.RecordChangeEvent;
 import io.debezium.engine.format.ChangeEventFormat;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.Converter;
@@ -30,14 +26,12 @@ import org.eeoutbox.lab.Postgres;
  */
 final class Connector implements AutoCloseable {
 
-    private static final Pattern PROPERTY = Pattern.compile("\"([^\"]+)\": \"([^\"]*)\"");
-
     /** What a consumer would get from Kafka. */
     record Received(String topic, String key, byte[] value, Map<String, String> headers) {}
 
-    private final Properties properties = documented();
-    private final Converter keys = converter("key.converter", true);
-    private final Converter values = converter("value.converter", false);
+    private final Properties properties = new Properties();
+    private final Converter keys;
+    private final Converter values;
     private final HeaderConverter headers = headerConverter();
     private final List<Received> received = new CopyOnWriteArrayList<>();
     private ExecutorService thread;
@@ -45,32 +39,14 @@ final class Connector implements AutoCloseable {
 
     /** Not started yet; keeps its offsets in a file, whatever happens to the engine. */
     Connector(Postgres postgres, Path offsets) {
+        properties.putAll(Manual.connector(postgres));
+        keys = converter("key.converter", true);
+        values = converter("value.converter", false);
         properties.putAll(Map.of(
-                "name", "outbox",
-                "database.hostname", "127.0.0.1",
-                "database.port", Integer.toString(postgres.port()),
-                "database.user", postgres.user(),
-                "database.password", postgres.password(),
-                "database.dbname", "postgres",
                 "offset.storage", "org.apache.kafka.connect.storage.FileOffsetBackingStore",
                 "offset.storage.file.filename", offsets.toString(),
                 "offset.flush.interval.ms", "200"));
         properties.putAll(Map.of("heartbeat.interval.ms", "200", "poll.interval.ms", "20"));
-    }
-
-    private static Properties documented() {
-        try {
-            String page = Files.readString(Path.of("../../docs/debezium.md"));
-            String json = page.substring(page.indexOf("```json"), page.indexOf("```", page.indexOf("```json") + 7));
-            Properties found = new Properties();
-            Matcher property = PROPERTY.matcher(json);
-            while (property.find()) {
-                found.setProperty(property.group(1), property.group(2));
-            }
-            return found;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     String property(String name) {

@@ -5,9 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,17 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.jpa.capture.Captured;
-import org.eeoutbox.jpa.retention.ReadEvents;
-import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.tests.debezium.Connector.Received;
 import org.junit.jupiter.api.AfterEach;
@@ -50,37 +44,24 @@ class DebeziumIT {
     Path directory;
 
     private final Map<String, byte[]> committed = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private OutboxDatabase database;
     private Postgres postgres;
     private Schema schema;
     private Connector connector;
 
     @BeforeEach
     void start() throws SQLException {
-        postgres =
-                Postgres.builder().config("wal_level", "logical").fsync(false).start();
-        schema = new Schema(postgres.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT);
-        schema.dialect();
+        database = new OutboxDatabase();
+        postgres = database.postgres;
+        schema = database.schema;
         connector = new Connector(postgres, directory.resolve("offsets"));
-        String slot = connector.property("slot.name");
-        String publication = connector.property("publication.name");
-        execute("CREATE PUBLICATION " + publication + " FOR TABLE outbox_event WITH (publish = 'insert')");
-        execute("SELECT pg_create_logical_replication_slot('" + slot + "', 'pgoutput')");
-        ReadEvents node = new ReadEvents(
-                postgres.dataSource(),
-                schema,
-                new ReadEvents.Tables(Set.of("orders", "audit"), 8, Duration.ofDays(1)),
-                new ReaderSettings(slot, publication),
-                System::nanoTime);
-        node.open();
-        timer.scheduleWithFixedDelay(node::follow, 0, 50, TimeUnit.MILLISECONDS);
+        database.startCleanup("orders", "audit");
     }
 
     @AfterEach
     void stop() throws Exception {
-        timer.shutdownNow();
         connector.close();
-        postgres.close();
+        database.close();
     }
 
     @Test
@@ -115,7 +96,7 @@ class DebeziumIT {
         connector.start();
         await().atMost(Duration.ofSeconds(60)).until(() -> connector.received().size() == 3);
         // Behind the last event, and nothing that Debezium is given.
-        execute("CREATE TABLE other AS SELECT 1 AS n");
+        database.execute("CREATE TABLE other AS SELECT 1 AS n");
 
         Received first = connector.received().get(0);
         assertThat(first.topic()).isEqualTo("orders");
@@ -162,7 +143,8 @@ class DebeziumIT {
         writers.shutdown();
         int before = ids(connector.received()).size();
         assertThat(before).isLessThan(committed.size());
-        assertThat(texts("SELECT id FROM outbox_event")).hasSizeGreaterThanOrEqualTo(committed.size() - before);
+        assertThat(database.texts("SELECT id FROM outbox_event"))
+                .hasSizeGreaterThanOrEqualTo(committed.size() - before);
         nothingIsRemovedUnread();
 
         connector.start();
@@ -209,7 +191,7 @@ class DebeziumIT {
 
     /** The removed ones are asked for first: what has been read by then has been received before. */
     private void nothingIsRemovedUnread() throws SQLException {
-        List<String> removed = texts("SELECT id FROM outbox_published");
+        List<String> removed = database.texts("SELECT id FROM outbox_published");
         assertThat(ids(connector.received())).containsAll(removed);
     }
 
@@ -227,8 +209,8 @@ class DebeziumIT {
 
     private void awaitRemoval(int events) {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-            assertThat(texts("SELECT id FROM outbox_event")).isEmpty();
-            assertThat(texts("SELECT id FROM outbox_published")).hasSize(events);
+            assertThat(database.texts("SELECT id FROM outbox_event")).isEmpty();
+            assertThat(database.texts("SELECT id FROM outbox_published")).hasSize(events);
         });
     }
 
@@ -236,24 +218,5 @@ class DebeziumIT {
         return events.stream()
                 .map(event -> event.headers().get("ce_id"))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Connection connection = postgres.dataSource().getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private List<String> texts(String sql) throws SQLException {
-        try (Connection connection = postgres.dataSource().getConnection();
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            List<String> texts = new ArrayList<>();
-            while (row.next()) {
-                texts.add(row.getString(1));
-            }
-            return texts;
-        }
     }
 }
