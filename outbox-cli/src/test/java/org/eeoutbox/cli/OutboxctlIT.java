@@ -377,7 +377,7 @@ class OutboxctlIT {
 
         Answer away = ctl("find", "--url", "jdbc:postgresql://localhost:1/x?password=hunter2");
         assertThat(away.exitCode).isEqualTo(3);
-        assertThat(away.err).startsWith("outboxctl: The outbox could not look").doesNotContain("hunter2");
+        assertThat(away.err).startsWith("outboxctl: The outbox could not check").doesNotContain("hunter2");
 
         Answer empty = ctl("find", "--url", url().replace("/postgres", "/template1"));
         assertThat(empty.exitCode).isEqualTo(3);

@@ -12,7 +12,7 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.jpa.provider.GenerationSettings;
+import org.eeoutbox.internal.GenerationSettings;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -64,11 +64,17 @@ record PersistenceUnit(String name, String dataSource, boolean generatesTables) 
             throw new OutboxConfigurationException("The persistence unit '" + name + "' is RESOURCE_LOCAL; the outbox"
                     + " needs a unit with transaction-type=\"JTA\".");
         }
+        GenerationSettings generation = new GenerationSettings(properties(unit));
+        if (generation.hibernateUpdates()
+                && PersistenceUnit.class.getResource("/org/eeoutbox/hibernate/HibernateIntegrator.class") == null) {
+            throw new OutboxConfigurationException("The persistence unit '" + name + "' lets Hibernate update tables,"
+                    + " which would alter outbox_event. Add org.eeoutbox:outbox-hibernate, or use a starter.");
+        }
         List<String> sources = texts(unit, "jta-data-source");
         return new PersistenceUnit(
                 name,
                 sources.isEmpty() || sources.get(0).isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0),
-                new GenerationSettings(properties(unit)).generatesTables());
+                generation.generatesTables());
     }
 
     private static Element parse(URL url) throws IOException, SAXException, ParserConfigurationException {

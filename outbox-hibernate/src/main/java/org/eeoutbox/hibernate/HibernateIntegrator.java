@@ -1,6 +1,6 @@
-package org.eeoutbox.jpa.provider;
+package org.eeoutbox.hibernate;
 
-import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.internal.GenerationSettings;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.Namespace;
 import org.hibernate.boot.spi.BootstrapContext;
@@ -19,7 +19,7 @@ public final class HibernateIntegrator implements Integrator {
 
     @Override
     public void integrate(Metadata metadata, BootstrapContext context, SessionFactoryImplementor factory) {
-        PersistentClass entity = metadata.getEntityBinding(EventRow.class.getName());
+        PersistentClass entity = metadata.getEntityBinding("org.eeoutbox.jpa.EventRow");
         ConfigurationService config = context.getServiceRegistry().requireService(ConfigurationService.class);
         if (entity != null && !new GenerationSettings(config.getSettings()).hibernateDrops()) {
             for (Namespace namespace : metadata.getDatabase().getNamespaces()) {

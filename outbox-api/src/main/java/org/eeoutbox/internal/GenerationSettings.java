@@ -1,4 +1,4 @@
-package org.eeoutbox.jpa.provider;
+package org.eeoutbox.internal;
 
 import java.util.Locale;
 import java.util.Map;
@@ -6,13 +6,21 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Interprets the schema generation properties of a persistence unit. */
+/**
+ * Interprets the schema generation properties of a persistence unit.
+ *
+ * @param properties the unit's properties
+ */
 public record GenerationSettings(Map<String, ?> properties) {
 
     private static final String HIBERNATE = "hibernate.hbm2ddl.auto";
     private static final Set<String> READ_ONLY = Set.of("", "none", "validate");
 
-    /** Whether the provider creates or drops the tables of entities. Running the application's scripts does not count. */
+    /**
+     * Whether the provider creates or drops the tables of entities. Running the application's scripts does not count.
+     *
+     * @return {@code false} for {@code none} and {@code validate}
+     */
     public boolean generatesTables() {
         String action = standard("database.action");
         boolean scripted = isScripted("create") && (!action.contains("drop") || isScripted("drop"));
@@ -22,12 +30,25 @@ public record GenerationSettings(Map<String, ?> properties) {
                 .anyMatch(setting -> !READ_ONLY.contains(setting));
     }
 
-    /** Hibernate's own {@code create} drops first; the standard one, which takes precedence, does not. */
-    boolean hibernateDrops() {
+    /**
+     * Hibernate's own {@code create} drops first; the standard one, which takes precedence, does not.
+     *
+     * @return whether Hibernate drops tables
+     */
+    public boolean hibernateDrops() {
         String action = standard("database.action");
         return action.isEmpty()
                 ? value(HIBERNATE).equals("create") || value(HIBERNATE).contains("drop")
                 : action.contains("drop");
+    }
+
+    /**
+     * Whether Hibernate would alter the columns of existing tables.
+     *
+     * @return {@code true} for {@code update}
+     */
+    public boolean hibernateUpdates() {
+        return value(HIBERNATE).equals("update") || standard("database.action").equals("update");
     }
 
     private boolean isScripted(String step) {
