@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -49,7 +50,9 @@ public final class ConsumerDiscovery {
     private final Map<String, List<ConsumerBean>> consumers = new TreeMap<>();
     private final Set<Class<?>> eventClasses = new HashSet<>();
     private final Set<Class<?>> fired = new HashSet<>();
+    private final Set<String> local = new HashSet<>();
     private boolean customized;
+    private boolean assigned;
 
     /** Notes one discovered type. */
     public synchronized void type(ProcessAnnotatedType<?> event) {
@@ -121,7 +124,8 @@ public final class ConsumerDiscovery {
     }
 
     /** Hides the methods of these channels from Reactive Messaging. */
-    synchronized void takeOver(Set<String> channels, Config config) {
+    synchronized void takeOver(Set<String> channels, Predicate<String> isLocal, Config config) {
+        channels.stream().filter(isLocal).forEach(local::add);
         for (String channel : channels) {
             consumers.put(channel, new ArrayList<>());
             for (ConsumerMethod method : methodsOf(channel)) {
@@ -132,14 +136,27 @@ public final class ConsumerDiscovery {
                 if (!channels.containsAll(method.incoming().channels())) {
                     throw method.problem("reads a channel of the outbox and another one. Write a method for each");
                 }
-                takenOver.put(method, EventSelector.of(method, eventClasses, config));
+                EventSelector selector = EventSelector.of(method, eventClasses, config);
+                if (local.containsAll(method.incoming().channels())) {
+                    RouteChecks.requireEvents(method, selector, eventClasses, config);
+                }
+                takenOver.put(method, selector);
                 method.incoming().takeOver();
             }
         }
+        assigned = true;
     }
 
     /** Notes an enabled bean; throws if one of its consumers cannot be called. */
     public synchronized void bean(ProcessManagedBean<?> event) {
+        if (!assigned) {
+            // The deployment has already failed. The inbox would add errors for consumers that seem to be a
+            // connector's.
+            methods.values().stream()
+                    .flatMap(List::stream)
+                    .forEach(each -> each.incoming().takeOver());
+            assigned = true;
+        }
         AnnotatedType<?> type = event.getAnnotatedBeanClass();
         takenOver.forEach((method, selector) -> {
             if (method.beanClass() == type.getJavaClass() && !method.method().isBridge() && !isOverridden(method)) {
@@ -209,7 +226,7 @@ public final class ConsumerDiscovery {
 
     /** Creates a dispatcher, once the deployment is valid. */
     public synchronized Dispatcher dispatcher(Instance<Object> beans, Config config) {
-        return new Dispatcher(new TreeMap<>(consumers), beans, config);
+        return new Dispatcher(new TreeMap<>(consumers), Set.copyOf(local), beans, config);
     }
 
     synchronized List<ConsumerMethod> methodsOf(String channel) {

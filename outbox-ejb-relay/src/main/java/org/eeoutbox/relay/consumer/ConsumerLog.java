@@ -25,7 +25,13 @@ public enum ConsumerLog {
             327,
             Level.INFO,
             "Channel '%s' is not relayed, since the application only consumes its events. If it fires them too, name the channel in 'outbox.channels'."),
-    RETRYING(328, Level.WARNING, "Retrying event %s on channel '%s': %s");
+    RETRYING(328, Level.WARNING, "Retrying event %s on channel '%s': %s"),
+    UNDELIVERED(
+            329,
+            Level.WARNING,
+            "Skipped event %s on the local channel '%s', so nobody receives it: no consumer takes its type, '%s'. Add one, or set 'outbox.consumer.%2$s.unknown-types' to 'fail' to keep such events."),
+    UNUSED_KEY(
+            330, Level.WARNING, "The key '%s' has no effect, since its channel has no typed consumer. These have: %s.");
 
     private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
     private static final int MAX_TEXT = 500;

@@ -22,7 +22,6 @@ import org.eeoutbox.spi.broker.ConsumerBinding;
 public final class ConsumerRoutes {
 
     private static final String LOOPBACK = "-loopback";
-    private static final Function<String, Map<String, Object>> NO_MAPS = identifier -> Map.of();
 
     private enum Route {
         LOCAL,
@@ -49,7 +48,7 @@ public final class ConsumerRoutes {
         for (String channel : discovery.channels()) {
             route(channel, outboxChannels.contains(channel)).ifPresent(route -> routes.put(channel, route));
         }
-        discovery.takeOver(routes.keySet(), config);
+        discovery.takeOver(routes.keySet(), this::isLocal, config);
         subscriptions().keySet().forEach(this::checkSubscription);
     }
 
@@ -66,7 +65,7 @@ public final class ConsumerRoutes {
         }
         if (hasConnector(incoming)) {
             boolean raw = binding(incoming)
-                    .filter(each -> each.deliversRawPayloads(settings(channel, incoming, NO_MAPS)))
+                    .filter(each -> each.deliversRawPayloads(settings(channel, incoming, ConsumerRoutes::noMaps)))
                     .isPresent();
             return discovery.isTyped(channel, raw) ? Optional.of(Route.CONNECTOR) : Optional.empty();
         }
@@ -80,7 +79,7 @@ public final class ConsumerRoutes {
     }
 
     private void checkSubscription(String channel) {
-        ChannelProperties source = source(channel, NO_MAPS);
+        ChannelProperties source = source(channel, ConsumerRoutes::noMaps);
         if (!hasConnector(source)) {
             throw problem(
                     channel,
@@ -103,7 +102,7 @@ public final class ConsumerRoutes {
         Map<String, String> subscriptions = new TreeMap<>();
         for (String channel : routes.keySet()) {
             if (!isLocal(channel)
-                    && source(channel, NO_MAPS)
+                    && source(channel, ConsumerRoutes::noMaps)
                             .value("enabled")
                             .map(config.getConverter(Boolean.class).orElseThrow()::convert)
                             .orElse(true)) {
@@ -124,7 +123,9 @@ public final class ConsumerRoutes {
 
     /** What follows the last attempt of an event from a broker. */
     public FailurePolicy.Action onFailure(String channel) {
-        boolean hasStrategy = source(channel, NO_MAPS).value("failure-strategy").isPresent();
+        boolean hasStrategy = source(channel, ConsumerRoutes::noMaps)
+                .value("failure-strategy")
+                .isPresent();
         return new ConfigReader(config)
                 .choice(
                         FailurePolicy.key(channel),
@@ -134,6 +135,7 @@ public final class ConsumerRoutes {
 
     /** Supplies the incoming channels' defaults and logs the routes, once configuration maps can be read. */
     public void configure(MessagingDefaults defaults, Function<String, Map<String, Object>> maps, boolean relaying) {
+        RouteChecks.warnOfUnusedKeys(routes.keySet(), config);
         for (String channel : discovery.channels()) {
             if (isLocal(channel)) {
                 (relaying ? ConsumerLog.ROUTE : ConsumerLog.NO_SOURCE).log(null, channel, "by local delivery");
@@ -153,6 +155,10 @@ public final class ConsumerRoutes {
                 defaults.put(incoming(channel));
             }
         }
+    }
+
+    private static Map<String, Object> noMaps(String unusedIdentifier) {
+        return Map.of();
     }
 
     private String sourceName(String channel) {

@@ -22,6 +22,7 @@ import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.ConsumerSupport;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadProtector;
@@ -37,6 +38,8 @@ public final class Dispatcher {
     private final BeanManager beanManager;
     private final ConsumerSupport support;
     private final PayloadDecoder decoder;
+    private final Redaction redaction;
+    private final Set<String> local;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     private enum UnknownTypes {
@@ -44,20 +47,22 @@ public final class Dispatcher {
         FAIL
     }
 
-    Dispatcher(Map<String, List<ConsumerBean>> consumers, Instance<Object> beans, Config config) {
+    Dispatcher(Map<String, List<ConsumerBean>> consumers, Set<String> local, Instance<Object> beans, Config config) {
         if (beans.select(ConsumerSupport.class).isUnsatisfied()) {
             throw new OutboxConfigurationException("Typed consumers need outbox-jpa. Add it to the application.");
         }
         this.consumers = consumers;
+        this.local = local;
         this.requests = beans.select(RequestContextController.class);
         this.beanManager = beans.select(BeanManager.class).get();
         this.support = beans.select(ConsumerSupport.class).get();
         Instance<PayloadDeserializer> custom = beans.select(PayloadDeserializer.class);
+        List<PayloadProtector> protectors = Stream.concat(
+                        beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
+                .toList();
+        this.redaction = new Redaction(protectors);
         this.decoder = new PayloadDecoder(
-                Stream.concat(beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
-                        .toList(),
-                beans.select(Upcaster.class),
-                custom.isUnsatisfied() ? support::fromJson : custom.get());
+                protectors, beans.select(Upcaster.class), custom.isUnsatisfied() ? support::fromJson : custom.get());
         for (String channel : consumers.keySet()) {
             unknownTypes.put(
                     channel,
@@ -65,7 +70,7 @@ public final class Dispatcher {
         }
     }
 
-    private static String unknownTypesKey(String channel) {
+    static String unknownTypesKey(String channel) {
         return "outbox.consumer." + channel + ".unknown-types";
     }
 
@@ -87,7 +92,7 @@ public final class Dispatcher {
     /**
      * Calls each consumer that takes the event, once and on this thread, also if an earlier one has thrown.
      *
-     * @throws Exception what the first failing consumer has thrown
+     * @throws Exception what the first failing consumer has thrown; for an encrypted event, a {@link RedactedException}
      */
     public void dispatch(String channel, Envelope event) throws Exception {
         Set<String> uninterested = idempotentNames(channel);
@@ -140,7 +145,8 @@ public final class Dispatcher {
                         + ConsumerLog.printable(event.type()) + "'. Add one, or set '" + unknownTypesKey(channel)
                         + "' to 'skip'.");
             }
-            ConsumerLog.UNKNOWN_TYPE.limited(limiter, channel, null, event.id(), channel, event.type());
+            ConsumerLog skipped = local.contains(channel) ? ConsumerLog.UNDELIVERED : ConsumerLog.UNKNOWN_TYPE;
+            skipped.limited(limiter, channel, null, event.id(), channel, event.type());
         }
         return selected;
     }
@@ -153,6 +159,11 @@ public final class Dispatcher {
                     target.consumer().idempotentName().stream().toList(),
                     () -> Optional.ofNullable(decoder.decode(event, choice.javaType(), choice.version())));
             target.call(beanManager, payload.orElse(null), event.metadata());
+        } catch (Throwable e) {
+            if (redaction.appliesTo(event.metadata(), e)) {
+                throw RedactedException.of(e);
+            }
+            throw e;
         } finally {
             request.deactivate();
             requests.destroy(request);

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class Outages {
     static boolean caused(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
+                .map(RedactedException::original)
                 .anyMatch(Outages::isOutage);
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
@@ -18,6 +19,10 @@ final class Failures {
     static final String NOT_ROLLED_OUT = "not-rolled-out";
 
     private static final Duration LOOK_AGAIN_FOR_NEWER = Duration.ofMinutes(1);
+    private static final int MAX_CAUSES = 20;
+
+    /** Half of what the store keeps of an error, which leaves room for the root cause. */
+    private static final int MAX_OUTER_TEXT = 1_000;
 
     private final FailureClassifier classifier;
     private final RelayConfig config;
@@ -33,10 +38,11 @@ final class Failures {
      * Whose fault a failed send is, as far as the failure itself tells. An application's classifier may throw what it
      * likes: without an answer the batch, and with it its shard, would never be given back.
      */
-    Trouble sort(OutboxEvent event, Throwable cause) {
-        if (cause instanceof TimeoutException) {
+    Trouble sort(OutboxEvent event, Throwable failure) {
+        if (failure instanceof TimeoutException) {
             return Trouble.UNKNOWN;
         }
+        Throwable cause = RedactedException.original(failure);
         try {
             Trouble trouble = classifier.classify(event, cause);
             return trouble == null ? Trouble.UNKNOWN : trouble;
@@ -56,14 +62,13 @@ final class Failures {
         Optional<Duration> retryAfter = hopeless || attempts >= config.retry().maxAttempts()
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(backoff.after(attempts)));
-        return new Failed(
-                claimed, true, cause.getClass().getSimpleName(), text(cause), retryAfter, holds(claimed.event()));
+        return new Failed(claimed, true, kind(cause), withRootCause(cause), retryAfter, holds(claimed.event()));
     }
 
     /** An event that has failed so often through no fault of its own, but in the way of others. */
     Failed later(Claimed claimed, Throwable cause, int times) {
         Duration delay = Duration.ofNanos(backoff.after(times));
-        return new Failed(claimed, false, cause.getClass().getSimpleName(), text(cause), Optional.of(delay), true);
+        return new Failed(claimed, false, kind(cause), withRootCause(cause), Optional.of(delay), true);
     }
 
     /** Reports a failure that has been settled. */
@@ -76,6 +81,26 @@ final class Failures {
                             delay -> listeners.postponed(event, attempts, delay),
                             () -> listeners.quarantined(event, attempts, failed.kind()));
         }
+    }
+
+    private static String kind(Throwable failure) {
+        return RedactedException.original(failure).getClass().getSimpleName();
+    }
+
+    /** The outermost exception of a failed commit says only that it was rolled back. */
+    private static String withRootCause(Throwable failure) {
+        String outer = text(failure);
+        String root;
+        try {
+            root = text(Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .limit(MAX_CAUSES)
+                    .reduce(failure, (wrapper, cause) -> cause));
+        } catch (RuntimeException | Error e) {
+            return outer;
+        }
+        return outer.contains(root)
+                ? outer
+                : outer.substring(0, Math.min(outer.length(), MAX_OUTER_TEXT)) + "; root cause: " + root;
     }
 
     /** Exceptions are not ours: one may fail to say what it is. */

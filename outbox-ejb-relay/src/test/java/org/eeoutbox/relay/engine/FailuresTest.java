@@ -2,6 +2,7 @@ package org.eeoutbox.relay.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
@@ -53,6 +54,32 @@ class FailuresTest {
                         .attempt(new Row(event), mute, false)
                         .error())
                 .isEqualTo(mute.getClass().getName());
+    }
+
+    @Test
+    void theStoredErrorHasRoomForTheRootCause() {
+        Throwable commit = new IllegalStateException(
+                "rollback ".repeat(500), new RuntimeException("flush", new SQLException("no table")));
+
+        assertThat(failures((event, cause) -> Trouble.EVENT)
+                        .attempt(new Row(event), commit, false)
+                        .error())
+                .contains("rollback")
+                .endsWith("root cause: java.sql.SQLException: no table")
+                .hasSizeLessThan(2_000);
+    }
+
+    @Test
+    void aRedactedFailureIsClassifiedAsThrownAndStoredWithoutMessages() {
+        Throwable redacted =
+                RedactedException.of(new IllegalStateException("s3cret", new SQLException("s3cret", "23505")));
+        Failures failures =
+                failures((event, cause) -> cause instanceof IllegalStateException ? Trouble.PERMANENT : Trouble.EVENT);
+
+        assertThat(failures.sort(event, redacted)).isEqualTo(Trouble.PERMANENT);
+        var failed = failures.attempt(new Row(event), redacted, true);
+        assertThat(failed.kind()).isEqualTo("IllegalStateException");
+        assertThat(failed.error()).contains("23505").doesNotContain("s3cret");
     }
 
     private static Failures failures(FailureClassifier classifier) {

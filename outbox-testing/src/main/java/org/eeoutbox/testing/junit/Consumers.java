@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.engine.RedactedException;
 
 /** Calls the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */
 final class Consumers {
@@ -65,7 +66,7 @@ final class Consumers {
         } catch (ExecutionException e) {
             Throwable cause = requireNonNull(e.getCause());
             failures.add(new ConsumerFailedException(
-                    delivery.channel(), delivery.event().metadata().type(), cause));
+                    delivery.channel(), delivery.event().metadata().type(), RedactedException.original(cause)));
             return Optional.of(cause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -99,7 +100,7 @@ final class RelayRun implements RelayListener {
             if (nack.isEmpty()) {
                 return CompletableFuture.completedStage(null);
             }
-            Trouble trouble = classifier.classify(event, nack.get());
+            Trouble trouble = classifier.classify(event, RedactedException.original(nack.get()));
             if (trouble != Trouble.EVENT && trouble != Trouble.PERMANENT) {
                 outage = nack.get();
                 progress.release();

@@ -1,0 +1,31 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.List;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.PayloadProtector;
+
+/** Decides which failures may quote a decrypted payload. */
+record Redaction(List<PayloadProtector> protectors) {
+
+    boolean appliesTo(EventMetadata event, Throwable failure) {
+        String contentType = event.attribute("datacontenttype").orElse("");
+        return protectors.stream().anyMatch(each -> each.contentType().equalsIgnoreCase(contentType))
+                && !isOwnDiagnosis(failure);
+    }
+
+    /** Such as a missing key, upcaster or earlier event. An API class is no proof: applications can throw it too. */
+    private static boolean isOwnDiagnosis(Throwable failure) {
+        StackTraceElement[] trace = failure.getStackTrace();
+        if (!(failure instanceof OutboxException) || trace.length == 0 || failure.getSuppressed().length > 0) {
+            return false;
+        }
+        String thrower = trace[0].getClassName();
+        return thrower.equals(AesGcmProtector.class.getName())
+                || (failure.getCause() == null
+                        && (thrower.startsWith("org.eeoutbox.relay.consumer.")
+                                || thrower.startsWith("org.eeoutbox.jpa.inbox.")
+                                || failure.getClass().getPackageName().equals("org.eeoutbox.internal")));
+    }
+}

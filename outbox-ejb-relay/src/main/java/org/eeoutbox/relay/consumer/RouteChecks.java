@@ -1,0 +1,72 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.spi.Channels;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.spi.MappedEvent;
+
+/** Finds consumers and settings that name the wrong channel. */
+final class RouteChecks {
+
+    private static final Pattern KEY = Pattern.compile("outbox\\.consumer\\..+\\.(unknown-types|on-failure)");
+    private static final Pattern VARIABLE = Pattern.compile("OUTBOX_CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE)");
+
+    private RouteChecks() {}
+
+    /** Throws if all the event types of a local consumer are published to other channels. */
+    static void requireEvents(
+            ConsumerMethod method, EventSelector selector, Set<Class<?>> eventClasses, Config config) {
+        TreeSet<String> channels = new TreeSet<>();
+        for (EventSelector.Choice choice : selector.choices()) {
+            String type = choice.type();
+            var hierarchy = EventClasses.hierarchy(ConsumerMethod.raw(choice.javaType()));
+            if (type == null
+                    || method.payload().isAnnotationPresent(ConsumedEvent.class)
+                    || hierarchy.stream().anyMatch(each -> each.isAnnotationPresent(ConsumedEvent.class))) {
+                // Outbox.append can send these to any channel.
+                return;
+            }
+            Stream.concat(hierarchy.stream(), eventClasses.stream())
+                    .map(each -> each.getAnnotation(Outboxed.class))
+                    .filter(Objects::nonNull)
+                    .filter(each -> each.type().equals(type))
+                    .forEach(each -> channels.add(Channels.of(each, config)));
+            MappedEvent.all(config).stream()
+                    .filter(each -> each.value("type").filter(type::equals).isPresent())
+                    .forEach(each -> channels.add(Channels.of(each, config)));
+        }
+        if (!channels.isEmpty()
+                && Collections.disjoint(channels, method.incoming().channels())) {
+            throw method.problem(
+                    "would receive nothing: " + method.payloadType().getTypeName() + " is published to '"
+                            + String.join("', '", channels) + "'. Write @Incoming(\"" + channels.first()
+                            + "\"), or change the event's channel. For messages from Outbox.append, put @ConsumedEvent on the parameter");
+        }
+    }
+
+    /** Warns of each {@code outbox.consumer} key or environment variable that names none of these channels. */
+    static void warnOfUnusedKeys(Set<String> channels, Config config) {
+        List<String> used = channels.stream()
+                .flatMap(channel -> Stream.of(FailurePolicy.key(channel), Dispatcher.unknownTypesKey(channel)))
+                .flatMap(key -> Stream.of(key, KnownKeys.variable(key)))
+                .toList();
+        for (String key : new ConfigReader(config).keys()) {
+            if (!used.contains(key)
+                    && (VARIABLE.matcher(key).matches()
+                            || (KEY.matcher(key).matches() && !KnownKeys.isGuessed(config, key)))) {
+                ConsumerLog.UNUSED_KEY.log(null, key, channels);
+            }
+        }
+    }
+}
