@@ -16,6 +16,7 @@ import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.jpa.payload.WovenFields;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +82,7 @@ final class TextMember {
         return EventClasses.hierarchy(type).stream()
                 .<Member>flatMap(owner -> Stream.of(owner.getDeclaredFields()))
                 .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-                // JPA providers weave fields into embeddables.
-                .filter(field -> !field.isSynthetic() && !field.getName().matches("(_persistence_|\\$\\$_).*"))
+                .filter(field -> !field.isSynthetic() && !WovenFields.includes(field))
                 .toList();
     }
 

@@ -34,7 +34,7 @@ final class Property {
         Map<String, Property> found = new TreeMap<>();
         for (Class<?> owner = type; owner != null && !Shape.isLibrary(owner); owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !WovenFields.includes(field)) {
                     // A field that a subclass hides is a property of its own.
                     String name = field.getName();
                     Property property = new Property(name);
