@@ -1,5 +1,7 @@
 package org.eeoutbox.jackson;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -15,6 +17,10 @@ import jakarta.json.bind.annotation.JsonbTransient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.LostStateException;
+import org.eeoutbox.internal.RoundTrip;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -25,7 +31,10 @@ import org.eeoutbox.spi.PayloadSerializer;
 @ApplicationScoped
 public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
 
+    private static final ObjectMapper PLAIN = new ObjectMapper();
+
     private final ObjectMapper mapper;
+    private final Map<Type, Map<String, Class<?>>> readOnly = new ConcurrentHashMap<>();
 
     /** Creates an instance with the default mapper. */
     public JacksonPayloads() {
@@ -87,10 +96,24 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
     @Override
     public Object deserialize(byte[] payload, Type type) {
         try {
-            return mapper.readValue(payload, mapper.constructType(type));
+            Object event = mapper.readValue(payload, mapper.constructType(type));
+            Map<String, Class<?>> doubtful =
+                    readOnly.computeIfAbsent(type, key -> ReadOnlyProperties.of(mapper.constructType(key), mapper));
+            if (event != null && !doubtful.isEmpty()) {
+                RoundTrip.lost(untyped(payload), untyped(serialize(event)), doubtful.keySet())
+                        .ifPresent(name -> {
+                            throw new LostStateException(requireNonNull(doubtful.get(name)), name, "@JsonCreator");
+                        });
+            }
+            return event;
         } catch (IOException e) {
             throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
         }
+    }
+
+    /** Not by the application's mapper, which may expect type ids. */
+    private Object untyped(byte[] json) throws IOException {
+        return PLAIN.treeToValue(mapper.readTree(json), Object.class);
     }
 
     /** Switching the serializer must not publish what an application has hidden. */

@@ -9,6 +9,7 @@ import jakarta.json.bind.annotation.JsonbTransient;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,52 @@ class JacksonPayloadsTest {
             String userName,
             @JsonIgnore String password,
             @JsonbTransient String token) {}
+
+    static class Door {
+        private final String id;
+        boolean isOpen;
+
+        Door() {
+            this("");
+        }
+
+        Door(String id) {
+            this.id = id;
+        }
+
+        public String getId() {
+            return id;
+        }
+
+        public boolean isOpen() {
+            return isOpen;
+        }
+    }
+
+    record House(List<Door> doors, int floors) {
+        House(Door door) {
+            this(List.of(door), 1);
+        }
+    }
+
+    @Test
+    void restoresFieldsBehindGetters() {
+        House house = new House(new Door("front"));
+
+        assertThat(payloads.deserialize(payloads.serialize(house), House.class))
+                .usingRecursiveComparison()
+                .isEqualTo(house);
+    }
+
+    @Test
+    void refusesToLoseAValue() {
+        Door door = new Door("front");
+        door.isOpen = true;
+        byte[] json = payloads.serialize(new House(door));
+
+        assertThatThrownBy(() -> payloads.deserialize(json, House.class))
+                .hasMessageContainingAll("'open'", "Door", "@JsonCreator");
+    }
 
     @Test
     void readsWhatItWrites() {

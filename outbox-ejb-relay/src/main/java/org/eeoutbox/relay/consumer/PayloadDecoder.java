@@ -19,6 +19,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.LostStateException;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadProtector;
@@ -108,15 +109,19 @@ final class PayloadDecoder {
     private static <T> T parse(Type type, Supplier<T> parser) {
         try {
             return parser.get();
+        } catch (LostStateException e) {
+            throw e;
         } catch (RuntimeException | StackOverflowError e) {
             String causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                     .limit(10)
                     .map(cause -> cause.getClass().getSimpleName())
                     .distinct()
                     .collect(Collectors.joining(", "));
-            throw new OutboxPayloadException(
-                    "The payload cannot be read as " + type.getTypeName() + " (" + causes
-                            + "). Compare the two; the class must be public, and concrete or sealed. Formats other than JSON need a PayloadDeserializer bean.");
+            throw new OutboxPayloadException("The payload cannot be read as " + type.getTypeName() + " (" + causes
+                    + "). Compare the two; the class must be public, and concrete or sealed."
+                    + " It and its parts must be plain records, or have a public or protected constructor without"
+                    + " parameters, or one marked @JsonbCreator (with Jackson, @JsonCreator)."
+                    + " Formats other than JSON need a PayloadDeserializer bean.");
         }
     }
 }

@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Utf8;
 
@@ -18,9 +19,14 @@ public final class JsonbPayloadSerializer implements PayloadSerializer {
 
     private final Jsonb jsonb = jsonb();
 
-    /** A new instance with the outbox's mapping rules, which consumers read by too. */
+    /** A new instance with the outbox's mapping rules. */
     public static Jsonb jsonb() {
         return JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(new Visibility()));
+    }
+
+    /** A new reader for what this class writes. */
+    public static JsonbPayloadReader reader() {
+        return new JsonbPayloadReader(new Visibility());
     }
 
     @Override

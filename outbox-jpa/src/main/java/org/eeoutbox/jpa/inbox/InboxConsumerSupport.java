@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.bind.Jsonb;
 import java.lang.reflect.Type;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.ConsumerSupport;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
+import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
@@ -21,7 +21,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     private final TransactionalInbox inbox;
     private final Deliveries deliveries;
-    private final Jsonb jsonb = JsonbPayloadSerializer.jsonb();
+    private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
 
     @Inject
@@ -37,7 +37,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public Object fromJson(byte[] payload, Type type) {
-        return jsonb.fromJson(new String(payload, UTF_8), type);
+        return reader.read(new String(payload, UTF_8), type);
     }
 
     @Override

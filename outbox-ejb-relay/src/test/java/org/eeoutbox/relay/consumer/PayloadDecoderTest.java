@@ -1,0 +1,33 @@
+package org.eeoutbox.relay.consumer;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.LostStateException;
+import org.junit.jupiter.api.Test;
+
+class PayloadDecoderTest {
+
+    @Test
+    void namesThePropertyThatWouldBeLost() {
+        assertThatThrownBy(() -> decode(new LostStateException(Object.class, "total", "@JsonbCreator")))
+                .hasMessageContaining("'total' would be lost");
+    }
+
+    @Test
+    void namesTheConstructorsThatAClassNeeds() {
+        assertThatThrownBy(() -> decode(new IllegalStateException("secret")))
+                .hasMessageContainingAll("constructor", "@JsonbCreator")
+                .hasMessageNotContaining("secret");
+    }
+
+    private static void decode(RuntimeException failure) {
+        PayloadDecoder decoder = new PayloadDecoder(List.of(), List.of(), (payload, type) -> {
+            throw failure;
+        });
+        decoder.decode(new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[0]), Object.class, 0);
+    }
+}

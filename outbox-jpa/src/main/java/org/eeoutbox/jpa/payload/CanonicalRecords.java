@@ -1,0 +1,65 @@
+package org.eeoutbox.jpa.payload;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import jakarta.json.bind.JsonbException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Creates a record by its canonical constructor, which Yasson uses only if there is no other. */
+final class CanonicalRecords {
+
+    private CanonicalRecords() {}
+
+    /** Formats, adapters, creators and type variables are left to JSON-B. */
+    static boolean supports(Class<?> type) {
+        return type.isRecord()
+                && type.getTypeParameters().length == 0
+                && !Mutators.hasCreator(type)
+                && Stream.of(type.getAnnotations()).noneMatch(CanonicalRecords::converts)
+                && Stream.of(type.getPackage().getAnnotations()).noneMatch(CanonicalRecords::converts)
+                && Property.of(type).stream()
+                        .flatMap(property -> property.annotations.stream())
+                        .noneMatch(CanonicalRecords::converts);
+    }
+
+    private static boolean converts(Annotation annotation) {
+        return annotation.annotationType().getSimpleName().matches("Jsonb(.*Format|TypeAdapter|TypeDeserializer)");
+    }
+
+    static Object create(Class<?> type, JsonObject json, BiFunction<String, Type, Object> reader) {
+        Map<String, Property> properties = new HashMap<>();
+        Property.of(type).forEach(property -> properties.put(property.name, property));
+        RecordComponent[] components = type.getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        @Nullable Object[] values = new Object[components.length];
+        for (int i = 0; i < components.length; i++) {
+            Property property = requireNonNull(properties.get(components[i].getName()));
+            JsonValue value = property.isTransient()
+                    ? JsonValue.NULL
+                    : json.getOrDefault(Mutators.writtenName(property), JsonValue.NULL);
+            types[i] = components[i].getType();
+            // JSON-B turns null into the empty value of Optional, OptionalInt and so on.
+            values[i] = value.equals(JsonValue.NULL) && !types[i].getName().startsWith("java.util.Optional")
+                    ? Array.get(Array.newInstance(types[i], 1), 0)
+                    : reader.apply(value.toString(), components[i].getGenericType());
+        }
+        try {
+            Constructor<?> canonical = type.getDeclaredConstructor(types);
+            canonical.setAccessible(true);
+            return canonical.newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new JsonbException("The canonical constructor of " + type.getName() + " failed.", e);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.eeoutbox.jpa.payload;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.json.JsonValue;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbConfig;
+import jakarta.json.bind.JsonbException;
+import jakarta.json.bind.config.PropertyVisibilityStrategy;
+import jakarta.json.bind.serializer.DeserializationContext;
+import jakarta.json.bind.serializer.JsonbDeserializer;
+import jakarta.json.stream.JsonParser;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.LostStateException;
+import org.eeoutbox.internal.RoundTrip;
+import org.jspecify.annotations.Nullable;
+
+/** Reads payloads by JSON-B, and fails rather than return an object that lacks published state. Thread-safe. */
+public final class JsonbPayloadReader {
+
+    private final Jsonb plain;
+    private final Jsonb withRecords;
+    private final Map<Type, ReadPlan> plans = new ConcurrentHashMap<>();
+
+    /** For payloads written with the given visibility. */
+    public JsonbPayloadReader(PropertyVisibilityStrategy writing) {
+        Mutators mutators = new Mutators(writing);
+        plain = JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(mutators));
+        withRecords = JsonbBuilder.create(
+                new JsonbConfig().withPropertyVisibilityStrategy(mutators).withDeserializers(new Records()));
+    }
+
+    /**
+     * Reads one payload.
+     *
+     * @throws LostStateException if it has a value for a property that cannot be set
+     * @throws JsonbException if it does not fit the type
+     */
+    public Object read(String json, Type type) {
+        Object event = bind(json, type);
+        Map<String, Class<?>> doubtful = plan(type).doubtful;
+        if (event != null && !doubtful.isEmpty()) {
+            // Only the values tell a lost property from a constant, or from one that a constructor derives.
+            Object received = plain.fromJson(json, Object.class);
+            RoundTrip.lost(received, rewrite(event), doubtful.keySet()).ifPresent(name -> {
+                throw new LostStateException(requireNonNull(doubtful.get(name)), name, "@JsonbCreator");
+            });
+        }
+        return event;
+    }
+
+    private Object rewrite(Object event) {
+        return plain.fromJson(plain.toJson(event), Object.class);
+    }
+
+    private Object bind(String json, Type type) {
+        return (plan(type).ambiguousRecord ? withRecords : plain).fromJson(json, type);
+    }
+
+    private ReadPlan plan(Type type) {
+        return plans.computeIfAbsent(type, ReadPlan::new);
+    }
+
+    /** JSON-B selects a deserializer by its type argument, so this one gets all records and hands most back. */
+    private final class Records implements JsonbDeserializer<Record> {
+
+        @Override
+        public @Nullable Record deserialize(JsonParser parser, DeserializationContext context, Type type) {
+            JsonValue json = context.deserialize(JsonValue.class, parser);
+            if (json == null || json.equals(JsonValue.NULL)) {
+                return null;
+            }
+            if (plan(type).ambiguousRecord && type instanceof Class<?> raw && CanonicalRecords.supports(raw)) {
+                return (Record) CanonicalRecords.create(raw, json.asJsonObject(), JsonbPayloadReader.this::bind);
+            }
+            return plain.fromJson(json.toString(), type);
+        }
+    }
+}
