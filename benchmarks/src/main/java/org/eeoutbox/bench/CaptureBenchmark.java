@@ -87,8 +87,8 @@ final class CaptureBenchmark {
                     // No broker: the relay is off, but its channel is wired all the same.
                     .systemProperty("kafka.bootstrap.servers", "localhost:9092")
                     .systemProperty("outbox.relay", "off")
-                    .deploy(configured(Path.of(arguments[4]), directory, "entity"), "/entity")
-                    .deploy(configured(Path.of(arguments[4]), directory, "sql"), "/sql");
+                    .deploy(configured(Path.of(arguments[4]), directory, "entity"))
+                    .deploy(configured(Path.of(arguments[4]), directory, "sql"));
             Arrays.stream(arguments).skip(5).forEach(builder::jvmArgument);
             try (PayaraMicro server = builder.start()) {
                 server.awaitReady(server.uri().resolve("entity/index.html"), BOOT);

@@ -139,14 +139,15 @@ class HeadersAndIdsTest {
         record Inside(@EventHeader Iban iban) {}
         @Sensitive
         record Whole(@EventHeader String iban) {}
-        record ByGetter(@Sensitive String iban) {
-            @EventHeader
-            public String getIban() {
-                return iban;
-            }
-        }
 
         Stream.of(Direct.class, Inside.class, Whole.class, ByGetter.class).forEach(type -> refused(type, "clear text"));
+    }
+
+    record ByGetter(@Sensitive String iban) {
+        @EventHeader
+        public String getIban() {
+            return iban;
+        }
     }
 
     @Test
