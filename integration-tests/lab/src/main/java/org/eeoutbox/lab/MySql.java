@@ -117,7 +117,7 @@ public final class MySql implements DatabaseServer {
     }
 
     /** The same rule as in the script, whose HOME need not be the JVM's {@code user.home}. */
-    private static Path cache() {
+    static Path cache() {
         Path configured = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", ""));
         return configured.isAbsolute()
                 ? configured

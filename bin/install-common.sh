@@ -1,0 +1,31 @@
+# shellcheck shell=bash
+# Functions shared by the install-* scripts, which source this file.
+
+refuse() {
+  printf "%s: %s\nTry 'bin/%s --help'.\n" "${0##*/}" "$1" "${0##*/}" >&2
+  exit 2
+}
+
+# install_package TITLE DIRECTORY PACKAGE PROGRAM [ARGUMENT...]
+# Installs a conda-forge package into the cache unless it is there, and prints its directory.
+# The installation is complete once its PROGRAM has run successfully.
+install_package() {
+  local title=$1 directory=$2 package=$3 program=$4 cache prefix installer
+  shift 4
+  # org.eeoutbox.lab looks in the same place. The XDG specification has a relative path ignored.
+  [[ ${XDG_CACHE_HOME:-} == /* ]] && cache=$XDG_CACHE_HOME || cache=$HOME/.cache
+  prefix=$cache/ee-outbox/$directory
+
+  if [[ ! -f $prefix/installed || ! -x $prefix/bin/$program ]]; then
+    installer=$(command -v micromamba || command -v mamba || command -v conda) ||
+      refuse "none of micromamba, mamba and conda is on the PATH; install one of them"
+    echo "Installing $title ..." >&2
+    # An interrupted installation has files but no marker.
+    rm -rf "$prefix"
+    mkdir -p "${prefix%/*}"
+    "$installer" create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge "$package" >&2
+    "$prefix/bin/$program" "$@" >&2
+    touch "$prefix/installed"
+  fi
+  echo "$prefix"
+}
