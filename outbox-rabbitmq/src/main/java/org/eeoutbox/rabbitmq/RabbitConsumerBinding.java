@@ -1,0 +1,75 @@
+package org.eeoutbox.rabbitmq;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.spi.broker.ConsumerBinding;
+
+/** Gives each group of typed consumers a queue of its own, as a consumer group has its own offsets on Kafka. */
+public final class RabbitConsumerBinding implements ConsumerBinding {
+
+    private static final List<String> INHERITED = List.of(
+            "uri",
+            "addresses",
+            "host",
+            "port",
+            "username",
+            "password",
+            "virtual-host",
+            "connect-timeout",
+            "ssl",
+            "trust-store-path",
+            "trust-store-password",
+            "key-store-path",
+            "key-store-password",
+            "exchange.name",
+            "exchange.type",
+            "exchange.declare");
+
+    /** For the service loader. */
+    public RabbitConsumerBinding() {}
+
+    @Override
+    public boolean supports(String connector) {
+        return RabbitConnector.NAME.equals(connector);
+    }
+
+    @Override
+    public Map<String, String> defaults(Settings incoming, String group) {
+        return usesDefaultExchange(incoming) ? Map.of() : Map.of("queue.name", group);
+    }
+
+    @Override
+    public boolean deliversRawPayloads(Settings incoming) {
+        return true;
+    }
+
+    @Override
+    public Optional<Map<String, String>> loopback(Settings outgoing) {
+        if (usesDefaultExchange(outgoing)) {
+            return Optional.empty();
+        }
+        Map<String, String> incoming =
+                new HashMap<>(Map.of("connector", outgoing.connector(), "exchange.name", outgoing.name()));
+        INHERITED.forEach(name -> value(outgoing, name).ifPresent(value -> incoming.put(name, value)));
+        return Optional.of(incoming);
+    }
+
+    /** No further queue can be bound to it. */
+    private static boolean usesDefaultExchange(Settings channel) {
+        return Topology.Exchange.of(new Attributes(channel.name(), name -> value(channel, name)))
+                .name()
+                .isEmpty();
+    }
+
+    /** An environment variable is listed with dots for its hyphens. */
+    private static Optional<String> value(Settings channel, String name) {
+        return Stream.of(name, name.replace('-', '.'))
+                .map(channel.attributes()::get)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+}

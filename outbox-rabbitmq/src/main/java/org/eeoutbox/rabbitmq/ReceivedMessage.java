@@ -1,0 +1,104 @@
+package org.eeoutbox.rabbitmq;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Delivery;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.Nullable;
+
+/** A delivery. The inbox unwraps it as {@link EventMetadata}, since the specification's message has no headers. */
+final class ReceivedMessage implements Message<byte[]> {
+
+    /** Ours, then those of the CloudEvents bindings for AMQP 1.0 and HTTP. */
+    private static final List<String> PREFIXES = List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
+
+    private final Delivery delivery;
+    private final Runnable ack;
+    private final Runnable nack;
+
+    /** The broker closes the channel at a second response to one delivery. */
+    private final AtomicBoolean responded = new AtomicBoolean();
+
+    ReceivedMessage(Delivery delivery, Runnable ack, Runnable nack) {
+        this.delivery = delivery;
+        this.ack = ack;
+        this.nack = nack;
+    }
+
+    @Override
+    public byte @Nullable [] getPayload() {
+        boolean tombstone =
+                delivery.getBody().length == 0 && delivery.getProperties().getContentType() == null;
+        return tombstone ? null : delivery.getBody();
+    }
+
+    @Override
+    public Supplier<CompletionStage<Void>> getAck() {
+        return () -> respond(ack);
+    }
+
+    @Override
+    public Function<Throwable, CompletionStage<Void>> getNack() {
+        return reason -> respond(nack);
+    }
+
+    private CompletionStage<Void> respond(Runnable response) {
+        if (responded.compareAndSet(false, true)) {
+            response.run();
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public <C> C unwrap(Class<C> type) {
+        return type == EventMetadata.class ? type.cast(metadata()) : Message.super.unwrap(type);
+    }
+
+    /** All attributes have the id's prefix, so that no other header overrides one. */
+    private EventMetadata metadata() {
+        AMQP.BasicProperties properties = delivery.getProperties();
+        Map<String, String> headers = new HashMap<>();
+        Objects.requireNonNullElse(properties.getHeaders(), Map.<String, Object>of())
+                .forEach((name, value) -> {
+                    if (value != null) {
+                        headers.put(name, text(value));
+                    }
+                });
+        Map<String, String> attributes = new HashMap<>();
+        // Producers without CloudEvents have only these.
+        Optional.ofNullable(properties.getMessageId()).ifPresent(id -> attributes.put("id", id));
+        Optional.ofNullable(properties.getType()).ifPresent(type -> attributes.put("type", type));
+        Optional.ofNullable(properties.getAppId()).ifPresent(source -> attributes.put("source", source));
+        Optional.ofNullable(properties.getContentType()).ifPresent(type -> attributes.put("datacontenttype", type));
+        String prefix = PREFIXES.stream()
+                .filter(each -> headers.containsKey(each + "id"))
+                .findFirst()
+                .orElse("ce_");
+        headers.forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                attributes.put(name.substring(prefix.length()), value);
+            }
+        });
+        return EventMetadata.of(attributes, headers);
+    }
+
+    private static String text(Object value) {
+        if (value instanceof Date time) {
+            return time.toInstant().toString();
+        }
+        return value instanceof byte[] bytes ? new String(bytes, UTF_8) : value.toString();
+    }
+}

@@ -1,0 +1,298 @@
+package org.eeoutbox.rabbitmq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.AMQP;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.lab.RabbitMqBroker;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RabbitConnectorIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String TO_QUEUE = "exchange.name=amq.default";
+    private static RabbitMqBroker broker;
+
+    private final Logger logger = Logger.getLogger("org.eeoutbox.rabbitmq");
+    private final Admin admin = new Admin(broker);
+    private final Wiring wiring = new Wiring(broker.uri());
+
+    @BeforeAll
+    static void startRabbit() {
+        broker = RabbitMqBroker.startIn(null);
+    }
+
+    @AfterAll
+    static void stopRabbit() {
+        broker.close();
+    }
+
+    @AfterEach
+    void closingLeavesNoThread() {
+        logger.setFilter(null);
+        wiring.close();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                        .extracting(Thread::getName)
+                        .noneMatch(name -> name.startsWith("outbox-rabbitmq") || name.startsWith("AMQP Connection")));
+    }
+
+    @Test
+    void tlsVerifiesTheCertificateAndTheHostName() throws Exception {
+        admin.createQueue("tls", Map.of());
+
+        assertThat(sendOne("tls", tls())).isEqualTo("ack");
+        assertThat(sendOne("tls", tls("host=127.0.0.1"))).startsWith("CHANNEL").contains("subject alternative names");
+        assertThat(sendOne("tls", tls("trust-store-path=")))
+                .startsWith("CHANNEL")
+                .contains("certification path");
+        assertThat(sendOne("tls", tls("key-store-path="))).startsWith("CHANNEL");
+        assertThat(admin.drain("tls")).hasSize(1);
+    }
+
+    @Test
+    void aRefusedLoginRevealsNoPassword() {
+        assertThat(sendOne("login", "password=hunter2"))
+                .startsWith("CHANNEL")
+                .contains("ACCESS_REFUSED")
+                .doesNotContain("hunter2", RabbitMqBroker.PASSWORD);
+    }
+
+    @Test
+    void aUserWhoMayOnlyWritePublishesToAnExistingExchange() throws Exception {
+        admin.createQueue("limited", Map.of());
+        admin.run(channel -> {
+            channel.exchangeDeclare("limited", "fanout", true);
+            channel.queueBind("limited", "limited", "");
+        });
+        broker.control("add_user", "writer", RabbitMqBroker.PASSWORD);
+        broker.control("set_permissions", "writer", "^$", "^limited$", "^$");
+
+        assertThat(sendOne("limited", "username=writer")).isEqualTo("ack");
+        assertThat(sendOne("limited", "username=writer", TO_QUEUE))
+                .startsWith("DESTINATION")
+                .contains("ACCESS_REFUSED");
+    }
+
+    @Test
+    void aMissingExchangeOrAFullQueueIsNotTheEventsFault() throws Exception {
+        assertThat(sendOne("absent", "exchange.declare=false"))
+                .startsWith("CHANNEL")
+                .contains("no exchange 'absent'");
+
+        admin.createQueue("full", Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
+        assertThat(sendOne("full", TO_QUEUE)).isEqualTo("ack");
+        assertThat(sendOne("full", TO_QUEUE)).startsWith("DESTINATION").contains("is full");
+    }
+
+    @Test
+    void aMessageThatTheClientRefusesDoesNotShiftTheConfirmsOfOthers() throws Exception {
+        admin.createQueue("tags", Map.of());
+        var out = wiring.outgoing("tags", TO_QUEUE);
+
+        var results = Stream.of("tags", "x".repeat(256), "tags", "nowhere", "tags")
+                .map(key -> out.apply(numbered(key, 0)))
+                .toList();
+
+        assertThat(results)
+                .map(result -> result.join().split(" ", 2)[0])
+                .containsExactly("ack", "PERMANENT", "ack", "DESTINATION", "ack");
+        assertThat(admin.drain("tags")).hasSize(3);
+    }
+
+    @Test
+    void aBlockedConnectionAcksNothingAndRecovers() throws Exception {
+        admin.createQueue("alarm", Map.of());
+        var out = wiring.outgoing("alarm", TO_QUEUE, "confirm-timeout=2s");
+        awaitAck(out, "alarm");
+
+        broker.control("set_vm_memory_high_watermark", "0");
+        try {
+            await().atMost(TIMEOUT)
+                    .until(() -> out.apply(numbered("alarm", 1)).join().contains("blocked"));
+            assertThat(out.apply(numbered("alarm", 2)))
+                    .isCompletedWithValue("CHANNEL RabbitMQ has blocked the connection: low on memory.");
+        } finally {
+            broker.control("set_vm_memory_high_watermark", "0.6");
+        }
+
+        awaitAck(out, "alarm");
+        assertThat(admin.drain("alarm")).isNotEmpty().noneMatch(message -> message.getBody()[0] == 2);
+    }
+
+    /** 30 MB exceed the socket's buffers, so the writer is stuck when the timeout comes. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingIsRetainedWhileTheBrokerIsFrozen(boolean overTls) throws Exception {
+        admin.createQueue("frozen", Map.of());
+        var out = wiring.outgoing(
+                "frozen", overTls ? tls("confirm-timeout=2s") : new String[] {TO_QUEUE, "confirm-timeout=2s"});
+        awaitAck(out, "frozen");
+        Set<Publication> retained = Collections.newSetFromMap(new WeakHashMap<>());
+
+        broker.freeze();
+        try {
+            var results = Stream.generate(() -> Wiring.event("frozen", new byte[60_000]))
+                    .limit(500)
+                    .peek(retained::add)
+                    .map(out)
+                    .toList();
+            assertThat(results).allSatisfy(result -> assertThat(result.join()).startsWith("CHANNEL"));
+            await().atMost(TIMEOUT).until(() -> {
+                System.gc();
+                return retained.size() <= 1; // The one for which the writer is reconnecting.
+            });
+        } finally {
+            broker.thaw();
+        }
+        awaitAck(out, "frozen");
+    }
+
+    @Test
+    void aConsumerGetsWhatWasPublishedBeforeItSubscribed() throws Exception {
+        var stream = wiring.incoming("early");
+        var out = wiring.outgoing("early");
+        Publication empty = Wiring.event("any", new byte[0]);
+        assertThat(out.apply(empty).join()).isEqualTo("ack");
+        assertThat(out.apply(Wiring.event("any", null)).join()).isEqualTo("ack");
+        admin.run(channel -> channel.basicPublish(
+                "early",
+                "any",
+                new AMQP.BasicProperties.Builder()
+                        .messageId("7")
+                        .type("foreign")
+                        .build(),
+                new byte[1]));
+
+        Supplier<Message<?>> in = subscribe(stream);
+
+        Message<?> first = in.get();
+        assertThat((byte[]) first.getPayload()).isEmpty();
+        assertThat(first.unwrap(EventMetadata.class).id()).isEqualTo(empty.properties.getMessageId());
+        assertThat(first.unwrap(EventMetadata.class).header("region")).contains("é 漢");
+        assertThat(in.get().getPayload()).as("tombstone").isNull();
+        assertThat(in.get().unwrap(EventMetadata.class))
+                .extracting(EventMetadata::id, EventMetadata::type)
+                .containsExactly("7", "foreign");
+    }
+
+    @Test
+    void aNackRedeliversTheUnackedMessagesInOrder() {
+        Supplier<Message<?>> in = subscribe(wiring.incoming("again"));
+        var out = wiring.outgoing("again");
+        IntStream.range(0, 5)
+                .forEach(i -> assertThat(out.apply(numbered("any", i)).join()).isEqualTo("ack"));
+        List<Message<?>> first = Stream.generate(in).limit(5).toList();
+
+        first.get(0).ack();
+        first.get(1).nack(new IllegalStateException());
+
+        assertThat(Stream.generate(in).limit(4).map(RabbitConnectorIT::number)).containsExactly(1, 2, 3, 4);
+        assertThat(first.get(2).ack()).as("an ack on the closed channel").isCompleted();
+    }
+
+    @Test
+    void rejectUsesTheDeadLetterExchangeOfAnExistingQueue() throws Exception {
+        admin.createQueue("dead", Map.of());
+        admin.createQueue("rejects", Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "dead"));
+        Supplier<Message<?>> in = subscribe(wiring.incoming("rejects", "failure-strategy=reject"));
+        assertThat(sendOne("rejects")).isEqualTo("ack");
+
+        in.get().nack(new IllegalStateException());
+
+        await().atMost(TIMEOUT).until(() -> admin.drain("dead").size() == 1);
+    }
+
+    @Test
+    void aConsumerRecreatesItsDeletedQueue() throws Exception {
+        Supplier<Message<?>> in = subscribe(wiring.incoming("deleted"));
+        var out = wiring.outgoing("deleted");
+        assertThat(out.apply(numbered("any", 9)).join()).isEqualTo("ack");
+        in.get().ack();
+
+        admin.run(channel -> channel.queueDelete("deleted"));
+
+        awaitAck(out, "any");
+        assertThat(number(in.get())).isZero();
+    }
+
+    @Test
+    void aSecondNodeReceivesOnlyAfterTheFirstHasStopped() {
+        Supplier<Message<?>> standby;
+        try (Wiring other = new Wiring(broker.uri())) {
+            Supplier<Message<?>> active = subscribe(other.incoming("nodes"));
+            var out = other.outgoing("nodes");
+            awaitAck(out, "any");
+            active.get().ack();
+            Queue<String> log = new LinkedBlockingDeque<>();
+            logger.setFilter(entry -> log.add(entry.getMessage()));
+            standby = subscribe(wiring.incoming("nodes"));
+            // The broker's consumer count leaves out those that wait.
+            await().atMost(TIMEOUT).until(() -> log.stream().anyMatch(line -> line.startsWith("OUTBOX-513")));
+            for (int i = 1; i <= 3; i++) {
+                assertThat(out.apply(numbered("any", i)).join()).isEqualTo("ack");
+                assertThat(number(active.get())).isEqualTo(i);
+            }
+        }
+        assertThat(Stream.generate(standby).limit(3).map(RabbitConnectorIT::number))
+                .containsExactly(1, 2, 3);
+    }
+
+    private static String[] tls(String... overrides) {
+        return Stream.concat(
+                        Stream.of(
+                                TO_QUEUE,
+                                "host=localhost",
+                                "port=" + broker.tlsPort(),
+                                "trust-store-path=" + broker.certificate(),
+                                "key-store-path=" + broker.keyStore(),
+                                "key-store-password=" + RabbitMqBroker.PASSWORD),
+                        Stream.of(overrides))
+                .toArray(String[]::new);
+    }
+
+    private String sendOne(String channel, String... attributes) {
+        return wiring.outgoing(channel, attributes).apply(numbered(channel, 0)).join();
+    }
+
+    private static void awaitAck(Function<Object, CompletableFuture<String>> out, String key) {
+        await().atMost(TIMEOUT).until(() -> out.apply(numbered(key, 0)).join(), "ack"::equals);
+    }
+
+    private static Supplier<Message<?>> subscribe(PublisherBuilder<? extends Message<?>> stream) {
+        Queue<Message<?>> received = new LinkedBlockingDeque<>();
+        stream.forEach(received::add).run();
+        return () -> await().atMost(TIMEOUT).until(received::poll, Objects::nonNull);
+    }
+
+    private static Publication numbered(String routingKey, int number) {
+        return Wiring.event(routingKey, new byte[] {(byte) number});
+    }
+
+    private static int number(Message<?> message) {
+        return ((byte[]) message.getPayload())[0];
+    }
+}
