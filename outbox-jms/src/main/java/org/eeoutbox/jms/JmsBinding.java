@@ -1,0 +1,57 @@
+package org.eeoutbox.jms;
+
+import java.util.List;
+import java.util.Map;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.BrokerBinding;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.ConsumerBinding;
+import org.eeoutbox.spi.broker.DestinationTemplate;
+
+/** Validates and configures the channels of {@link JmsConnector}. Stateless. */
+public final class JmsBinding implements BrokerBinding, ConsumerBinding {
+
+    /** For the service loader. */
+    public JmsBinding() {}
+
+    @Override
+    public String name() {
+        return "JMS (" + JmsConnector.NAME + ")";
+    }
+
+    @Override
+    public boolean supports(String connector) {
+        return JmsConnector.NAME.equals(connector);
+    }
+
+    @Override
+    public int priority() {
+        return -1;
+    }
+
+    @Override
+    public BoundChannel bind(ChannelAttributes channel) {
+        channel.require("delivery-mode", "persistent", "a broker's restart would lose events", "persistent");
+        channel.require("ttl", "0", "events do not expire; let the broker expire what is not read", "0");
+        JmsSettings settings = JmsSettings.of(channel);
+        for (String other : List.of("queue", "topic", "address")) {
+            if (channel.value(other)
+                    .filter(name -> !name.equals(settings.destination))
+                    .isPresent()) {
+                channel.warn(other, "ignored by " + JmsConnector.NAME + "; use 'destination' and 'destination-type'.");
+            }
+        }
+        return new JmsChannel(
+                settings, DestinationTemplate.of(channel, settings.destinationAttribute, channel.channel()));
+    }
+
+    @Override
+    public Map<String, String> defaults(Settings incoming, String group) {
+        return Map.of(JmsSettings.SUBSCRIPTION, group);
+    }
+
+    @Override
+    public boolean deliversRawPayloads(Settings incoming) {
+        return true;
+    }
+}

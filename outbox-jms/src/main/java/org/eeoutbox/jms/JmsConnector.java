@@ -1,0 +1,76 @@
+package org.eeoutbox.jms;
+
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eclipse.microprofile.reactive.messaging.spi.IncomingConnectorFactory;
+import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
+import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
+import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
+import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
+
+/** Connects Reactive Messaging channels to JMS queues and topics. Wiring a channel does no I/O. Thread-safe. */
+@ApplicationScoped
+@Connector(JmsConnector.NAME)
+public class JmsConnector implements OutgoingConnectorFactory, IncomingConnectorFactory {
+
+    static final String NAME = "outbox-jms";
+
+    private final List<Runnable> closers = new CopyOnWriteArrayList<>();
+    private final List<Receiver> waiting = new ArrayList<>();
+    private boolean started;
+
+    /** For CDI. */
+    public JmsConnector() {}
+
+    @Override
+    public SubscriberBuilder<? extends Message<?>, Void> getSubscriberBuilder(Config config) {
+        JmsSettings settings = JmsSettings.of(config);
+        SendQueue queue =
+                new SendQueue(new BatchWriter(settings, System::nanoTime), settings.sendTimeout, System::nanoTime);
+        closers.add(queue::close);
+        return ReactiveStreams.fromSubscriber(queue);
+    }
+
+    @Override
+    public PublisherBuilder<? extends Message<?>> getPublisherBuilder(Config config) {
+        JmsSettings settings = JmsSettings.of(config);
+        if (settings.destination.contains("{")) {
+            throw settings.invalid(settings.destinationAttribute, "one queue or topic on an incoming channel");
+        }
+        return ReactiveStreams.<Message<?>>fromPublisher(subscriber -> {
+            Receiver receiver = new Receiver(settings, subscriber);
+            closers.add(receiver::close);
+            subscriber.onSubscribe(receiver);
+            startWithApplication(receiver);
+        });
+    }
+
+    /** Reactive Messaging subscribes during deployment, when a thread would lack the application's context. */
+    private synchronized void startWithApplication(Receiver receiver) {
+        if (started) {
+            receiver.start();
+        } else {
+            waiting.add(receiver);
+        }
+    }
+
+    synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE - 1) Startup event) {
+        started = true;
+        waiting.forEach(Receiver::start);
+        waiting.clear();
+    }
+
+    @PreDestroy
+    void close() {
+        closers.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,107 @@
+package org.eeoutbox.jms;
+
+import jakarta.jms.JMSException;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.jspecify.annotations.Nullable;
+
+/** A classified failure that is safe to log. The provider's exception is its cause unless that quotes a password. */
+final class JmsFailure extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+    private static final int MAX_CAUSES = 20;
+
+    /** Artemis wraps these in a plain JMSException. */
+    private static final Pattern DISCONNECTED = Pattern.compile(
+            "ActiveMQ(NotConnected|ConnectionTimedOut|UnBlocked|ObjectClosed|Disconnected|Interrupted)Exception");
+
+    private static final Pattern DESTINATION = Pattern.compile(
+            "(InvalidDestination|JMSSecurity|ResourceAllocation)(Runtime)?Exception|ActiveMQAddress(Full|DoesNotExist)Exception");
+
+    /** The codes of Artemis and OpenMQ, which they put into the message. */
+    private static final Pattern TOO_LARGE = Pattern.compile("^AMQ149005:|\\[(B4026|B4122|B4188|C4095)]");
+
+    private static final Pattern OPEN_MQ_FULL = Pattern.compile("\\[B4(024|025|120|121)]");
+
+    private final Trouble trouble;
+
+    JmsFailure(Trouble trouble, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.trouble = trouble;
+    }
+
+    /** A failure that no message has caused. */
+    static JmsFailure ofChannel(JmsSettings settings, String action, Throwable cause) {
+        return of(settings, Trouble.CHANNEL, action, cause);
+    }
+
+    static JmsFailure ofSend(JmsSettings settings, String destination, Throwable cause) {
+        return of(settings, classify(causes(cause)), "send to '" + destination + "'", cause);
+    }
+
+    /** Whether Artemis has rolled a transaction back because it already has one of its messages. */
+    static boolean isDuplicate(Throwable failure) {
+        return causes(failure).stream().anyMatch(each -> name(each).equals("ActiveMQDuplicateIdException"));
+    }
+
+    Trouble trouble() {
+        return trouble;
+    }
+
+    private static JmsFailure of(JmsSettings settings, Trouble trouble, String action, Throwable cause) {
+        List<String> reasons = causes(cause).stream()
+                .map(each -> Objects.toString(each.getMessage(), name(each)))
+                .distinct()
+                .toList();
+        List<String> redacted = reasons.stream().map(settings::redact).toList();
+        String message = "Cannot " + action + ": " + String.join(": ", redacted);
+        return new JmsFailure(trouble, message.replaceAll("\\p{Cc}", " "), redacted.equals(reasons) ? cause : null);
+    }
+
+    private static Trouble classify(List<Throwable> causes) {
+        if (causes.stream().anyMatch(each -> hasCode(each, TOO_LARGE))) {
+            return Trouble.PERMANENT;
+        }
+        if (causes.stream().anyMatch(each -> each instanceof SocketException || is(each, DISCONNECTED))) {
+            return Trouble.CHANNEL;
+        }
+        return causes.stream().anyMatch(each -> is(each, DESTINATION) || hasCode(each, OPEN_MQ_FULL))
+                ? Trouble.DESTINATION
+                : Trouble.UNKNOWN;
+    }
+
+    private static boolean hasCode(Throwable failure, Pattern code) {
+        return code.matcher(String.valueOf(failure.getMessage())).find();
+    }
+
+    private static boolean is(Throwable failure, Pattern type) {
+        return EventClasses.hierarchy(failure.getClass()).stream()
+                .map(Class::getSimpleName)
+                .anyMatch(type.asMatchPredicate());
+    }
+
+    private static String name(Throwable failure) {
+        return failure.getClass().getSimpleName();
+    }
+
+    /** JMS links exceptions, and transaction managers suppress them. */
+    private static List<Throwable> causes(Throwable failure) {
+        List<Throwable> all = new ArrayList<>(List.of(failure));
+        for (int i = 0; i < Math.min(all.size(), MAX_CAUSES); i++) {
+            Throwable each = all.get(i);
+            Optional.ofNullable(each.getCause()).ifPresent(all::add);
+            Collections.addAll(all, each.getSuppressed());
+            if (each instanceof JMSException jms && jms.getLinkedException() != null) {
+                all.add(jms.getLinkedException());
+            }
+        }
+        return all;
+    }
+}

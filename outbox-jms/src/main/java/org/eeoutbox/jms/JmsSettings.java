@@ -1,0 +1,142 @@
+package org.eeoutbox.jms;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import javax.naming.Context;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.DestinationTemplate;
+
+/** One channel's validated attributes. Immutable; not a record, whose {@code toString} would print the password. */
+final class JmsSettings {
+
+    static final String SUBSCRIPTION = "subscription";
+
+    private static final Pattern URL_SECRET = Pattern.compile("(?i)(?:password=|://[^/:@]*:(?=[^/@]*@))([^&;@)]+)");
+
+    final String channel;
+    final Map<String, String> naming;
+    final String factory;
+    final Optional<String> username;
+    final String password;
+    final String destinationAttribute;
+    final String destination;
+    final String subscription;
+    final boolean topic;
+    final boolean text;
+    final boolean duplicateDetection;
+    final Duration sendTimeout;
+
+    private final Function<String, Optional<String>> values;
+    private final UnaryOperator<String> describe;
+
+    JmsSettings(String channel, Function<String, Optional<String>> values, UnaryOperator<String> describe) {
+        this.channel = channel;
+        this.values = values;
+        this.describe = describe;
+        naming = naming();
+        factory = value("connection-factory")
+                .orElse(naming.isEmpty() ? "java:comp/DefaultJMSConnectionFactory" : "ConnectionFactory");
+        username = value("username");
+        password = values.apply("password").orElse("");
+        if (username.isEmpty() && !password.isEmpty()) {
+            throw invalid("username", "set together with 'password'");
+        }
+        destinationAttribute =
+                value(DestinationTemplate.ATTRIBUTE).isPresent() ? DestinationTemplate.ATTRIBUTE : "destination";
+        destination = value(destinationAttribute).orElse(channel);
+        subscription = value(SUBSCRIPTION).orElse(channel);
+        topic = choice("destination-type", "queue", "topic").equals("topic");
+        text = choice("message-type", "bytes", "text").equals("text");
+        duplicateDetection = choice("duplicate-detection", "true", "false", "yes", "no", "on", "off", "1", "0")
+                .matches("true|yes|on|1");
+        sendTimeout = sendTimeout();
+    }
+
+    static JmsSettings of(ChannelAttributes channel) {
+        return new JmsSettings(channel.channel(), channel::value, channel::describe);
+    }
+
+    static JmsSettings of(Config config) {
+        String channel = config.getValue("channel-name", String.class);
+        return new JmsSettings(
+                channel,
+                attribute -> config.getOptionalValue(attribute, String.class),
+                attribute -> "'" + attribute + "' of channel '" + channel + "'");
+    }
+
+    /** Decided by the configured text, so that an event's values can never turn a name into a look-up. */
+    boolean isJndiDestination() {
+        return destination.startsWith("java:") || destination.startsWith("jms/");
+    }
+
+    /** Providers quote their URL in some errors. */
+    String redact(String message) {
+        List<String> secrets = new ArrayList<>(List.of(password));
+        URL_SECRET
+                .matcher(naming.getOrDefault(Context.PROVIDER_URL, ""))
+                .results()
+                .forEach(each -> secrets.add(each.group(1)));
+        String redacted = message.replaceAll("(?i)(password=)[^&;]+", "$1***");
+        for (String secret : secrets) {
+            redacted = secret.isBlank() ? redacted : redacted.replace(secret, "***");
+        }
+        return redacted;
+    }
+
+    OutboxConfigurationException invalid(String attribute, String rule) {
+        String given = value(attribute).map(value -> "'" + value + "'").orElse("not set");
+        return new OutboxConfigurationException(
+                describe.apply(attribute) + " is " + given + "; it must be " + rule + ".");
+    }
+
+    private Map<String, String> naming() {
+        Map<String, String> environment = new HashMap<>();
+        value("initial-context-factory").ifPresent(name -> environment.put(Context.INITIAL_CONTEXT_FACTORY, name));
+        if (environment.isEmpty() && value("provider-url").isPresent()) {
+            throw invalid("initial-context-factory", "the provider's JNDI factory class when 'provider-url' is set");
+        }
+        value("provider-url").ifPresent(url -> environment.put(Context.PROVIDER_URL, url));
+        return Map.copyOf(environment);
+    }
+
+    private Duration sendTimeout() {
+        String rule = "a duration from 1s to 1h";
+        Duration timeout;
+        try {
+            timeout = Quantities.duration(value("send-timeout").orElse("30s"));
+        } catch (RuntimeException e) {
+            throw invalid("send-timeout", rule);
+        }
+        if (timeout.toSeconds() < 1 || timeout.toSeconds() > 3600) {
+            throw invalid("send-timeout", rule);
+        }
+        return timeout;
+    }
+
+    /** The first is the default. Also accepts type names such as {@code jakarta.jms.Topic} and {@code TextMessage}. */
+    private String choice(String attribute, String... allowed) {
+        String value = value(attribute)
+                .orElse(allowed[0])
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("^jakarta\\.jms\\.|message$", "");
+        if (!List.of(allowed).contains(value)) {
+            throw invalid(attribute, allowed[0] + " or " + allowed[1]);
+        }
+        return value;
+    }
+
+    private Optional<String> value(String attribute) {
+        return values.apply(attribute).map(String::strip).filter(value -> !value.isEmpty());
+    }
+}

@@ -1,0 +1,77 @@
+package org.eeoutbox.jms;
+
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Destination;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import java.util.Properties;
+import javax.naming.Context;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.eeoutbox.spi.EventClasses;
+
+/** A channel's connection factory and destinations. Create and use it on a thread of the application. */
+final class Provider {
+
+    private final JmsSettings settings;
+    private final ConnectionFactory factory;
+    private final boolean managed;
+
+    Provider(JmsSettings settings) throws JMSException {
+        this.settings = settings;
+        try {
+            factory = lookUp(settings.factory, ConnectionFactory.class);
+        } catch (NamingException e) {
+            JMSException missing = new JMSException("JNDI has no connection factory '" + settings.factory
+                    + "'. Enable the server's messaging, or correct 'connection-factory'");
+            missing.initCause(e);
+            throw missing;
+        }
+        // Jakarta Connectors requires this type of a resource adapter's factories.
+        managed = EventClasses.hierarchy(factory.getClass()).stream()
+                .anyMatch(type -> type.getName().equals("jakarta.resource.Referenceable"));
+    }
+
+    /** Whether it needs JTA. False for Open Liberty's own messaging, which supports transacted sessions. */
+    boolean isManaged() {
+        return managed;
+    }
+
+    Connection connect() throws JMSException {
+        return settings.username.isPresent()
+                ? factory.createConnection(settings.username.get(), settings.password)
+                : factory.createConnection();
+    }
+
+    Destination destination(Session session, String name) throws JMSException {
+        try {
+            if (settings.isJndiDestination()) {
+                return lookUp(name, Destination.class);
+            }
+            return settings.topic ? session.createTopic(name) : session.createQueue(name);
+        } catch (NamingException | JMSException e) {
+            // Artemis reports an unknown name with a plain JMSException.
+            JMSException missing = new InvalidDestinationException(
+                    "Cannot resolve '" + name + "'. Create it, or correct '" + settings.destinationAttribute + "'");
+            missing.initCause(e);
+            throw missing;
+        }
+    }
+
+    private <T> T lookUp(String name, Class<T> type) throws NamingException {
+        Properties environment = new Properties();
+        environment.putAll(settings.naming);
+        Context context = new InitialContext(environment);
+        try {
+            Object found = context.lookup(name);
+            if (!type.isInstance(found)) {
+                throw new NamingException("'" + name + "' is not a " + type.getName());
+            }
+            return type.cast(found);
+        } finally {
+            context.close();
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package org.eeoutbox.jms;
+
+import java.util.concurrent.ThreadFactory;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and stops the connector's threads. */
+final class ServerThreads {
+
+    private static final long STOP_MILLIS = 2_000;
+
+    private ServerThreads() {}
+
+    /** Managed threads with the caller's context; daemon threads outside a server. */
+    static ThreadFactory factory() {
+        try {
+            return InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
+        } catch (NamingException noServer) {
+            return task -> {
+                Thread thread = new Thread(task, JmsConnector.NAME);
+                thread.setDaemon(true);
+                return thread;
+            };
+        }
+    }
+
+    /** Lets a thread that was asked to stop finish its transaction, and then interrupts it. */
+    static void join(@Nullable Thread thread) {
+        if (thread != null) {
+            try {
+                thread.join(STOP_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            thread.interrupt();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package org.eeoutbox.jms;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.OpenLiberty;
+import org.eeoutbox.lab.ServerProcess;
+
+class LibertyIT extends ServerContract {
+    @Override
+    String transactions() {
+        return "local";
+    }
+
+    @Override
+    ServerProcess start(Path directory, Path war) throws IOException {
+        return OpenLiberty.in(directory)
+                .serverXml(Files.readString(RESOURCES.resolve("server.xml")))
+                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+                .deploy(war)
+                .start();
+    }
+}

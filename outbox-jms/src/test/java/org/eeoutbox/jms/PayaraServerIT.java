@@ -1,0 +1,35 @@
+package org.eeoutbox.jms;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.eeoutbox.lab.GlassFishDomain;
+import org.eeoutbox.lab.ServerProcess;
+import org.junit.jupiter.api.Test;
+
+class PayaraServerIT extends ServerContract {
+    @Override
+    ServerProcess start(Path directory, Path war) throws IOException {
+        GlassFishDomain server = GlassFishDomain.payaraServer(directory);
+        QUEUES.forEach(name -> server.asadmin(resource("Queue", name)));
+        server.asadmin("create-jmsdest --desttype=queue --property=maxBytesPerMsg=10000 tiny")
+                .asadmin(resource("Queue", "tiny"));
+        return server.asadmin(resource("Topic", "news")).deploy(war).start();
+    }
+
+    private static String resource(String type, String name) {
+        return "create-jms-resource --restype=jakarta.jms." + type + " --property=Name=" + name + " jms/" + name;
+    }
+
+    @Override
+    boolean needsLibrary(String jar) {
+        return !jar.matches(".*(kafka|zstd|lz4|snappy).*");
+    }
+
+    @Test
+    void anOversizedEventIsQuarantined() throws Exception {
+        call("large/routed/tiny/20000");
+        awaitLines("quarantine/routed", 1);
+        call("append/routed/tiny/3/1");
+        awaitLines("browse/tiny", 3);
+    }
+}
