@@ -11,7 +11,7 @@ class PayaraServerIT extends ServerContract {
     ServerProcess start(Path directory, Path war) throws IOException {
         GlassFishDomain server = GlassFishDomain.payaraServer(directory);
         QUEUES.forEach(name -> server.asadmin(resource("Queue", name)));
-        server.asadmin("create-jmsdest --desttype=queue --property=maxBytesPerMsg=10000 tiny")
+        server.systemProperty("imq.autocreate.destination.maxBytesPerMsg", "10000")
                 .asadmin(resource("Queue", "tiny"));
         return server.asadmin(resource("Topic", "news")).deploy(war).start();
     }
