@@ -9,11 +9,11 @@
   </parent>
 
   <artifactId>outbox-tests-servers</artifactId>
+  <packaging>war</packaging>
   <name>EE Outbox on more servers</name>
   <description>Tests on Payara Micro 7, Payara Server and GlassFish.</description>
 
   <properties>
-    <automatic.module.name>org.eeoutbox.tests.servers</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -21,8 +21,50 @@
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-starter-payara</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Users get this from the starter. Here the parent's dependency management would make it provided. -->
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-lab</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
   </dependencies>
+
+  <build>
+    <finalName>bank</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -33,10 +33,15 @@ public final class ChildJvm implements AutoCloseable {
      * @return the running program
      */
     public static ChildJvm start(String classPath, List<String> jvmArguments, List<String> mainAndArguments, Path log) {
+        return start(Jdks.current(), classPath, jvmArguments, mainAndArguments, log);
+    }
+
+    static ChildJvm start(
+            Path jdk, String classPath, List<String> jvmArguments, List<String> mainAndArguments, Path log) {
         List<String> command = new ArrayList<>();
         // A Ctrl-C in a terminal reaches every process of the group; only the parent shall act on it.
         command.addAll(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(jdk.resolve("bin/java").toString());
         command.addAll(jvmArguments);
         command.addAll(
                 List.of("-cp", classPath + File.pathSeparator + Classpath.of(Tether.class), Tether.class.getName()));

@@ -7,8 +7,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A Payara Micro server in a JVM of its own, without clustering. {@link #start()} after {@link #stop()} or
@@ -22,17 +22,15 @@ public final class PayaraMicro implements AutoCloseable {
     private final Path directory;
     private final boolean temporary;
     private final int port;
-    private final List<String> jvmArguments;
-    private final List<String> arguments;
+    private final Function<Path, ChildJvm> startWithLog;
     private ChildJvm process;
     private LogTail tail;
 
-    PayaraMicro(Path directory, boolean temporary, int port, List<String> jvmArguments, List<String> arguments) {
+    PayaraMicro(Path directory, boolean temporary, int port, Function<Path, ChildJvm> startWithLog) {
         this.directory = directory;
         this.temporary = temporary;
         this.port = port;
-        this.jvmArguments = List.copyOf(jvmArguments);
-        this.arguments = List.copyOf(arguments);
+        this.startWithLog = startWithLog;
     }
 
     /**
@@ -92,7 +90,7 @@ public final class PayaraMicro implements AutoCloseable {
         Path root = directory.resolve("root");
         Directories.delete(root);
         tail = new LogTail(log());
-        process = ChildJvm.start(PayaraMicroJar.path().toString(), jvmArguments, arguments, log());
+        process = startWithLog.apply(log());
     }
 
     /**

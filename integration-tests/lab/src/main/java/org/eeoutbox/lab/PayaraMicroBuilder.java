@@ -16,8 +16,22 @@ public final class PayaraMicroBuilder {
     private final StringBuilder resources = new StringBuilder();
     private Path directory;
     private int port;
+    private Path jar = PayaraMicroJar.path();
+    private Path jdk = Jdks.current();
 
     PayaraMicroBuilder() {}
+
+    /**
+     * Runs Payara Micro 7 on a JDK 21 or later: the one in {@code outbox.tests.jdk}, or else an installed one.
+     *
+     * @return this
+     * @throws IOException if there is no such JDK, or the server cannot be downloaded
+     */
+    public PayaraMicroBuilder version7() throws IOException {
+        jdk = Jdks.atLeast(21);
+        jar = Distribution.PAYARA_MICRO_7.file();
+        return this;
+    }
 
     /**
      * Keeps the server's files, its log among them.
@@ -126,13 +140,16 @@ public final class PayaraMicroBuilder {
     public PayaraMicro start() {
         Path home = Directories.open(directory, "payara");
         int chosen = Ports.choose(port);
-        PayaraMicro server = new PayaraMicro(home, directory == null, chosen, jvm(home), arguments(home, chosen));
+        List<String> jvm = jvm(home);
+        List<String> arguments = arguments(home, chosen);
+        PayaraMicro server = new PayaraMicro(
+                home, directory == null, chosen, log -> ChildJvm.start(jdk, jar.toString(), jvm, arguments, log));
         server.start();
         return server;
     }
 
     private List<String> jvm(Path home) {
-        List<String> all = new ArrayList<>(PayaraMicroJar.moduleArguments());
+        List<String> all = new ArrayList<>(PayaraMicroJar.moduleArguments(jar));
         all.add("-Djava.io.tmpdir=" + mkdir(home.resolve("tmp")));
         all.add("-Djava.awt.headless=true");
         all.addAll(jvmArguments);

@@ -32,8 +32,8 @@ public final class PayaraMicroJar {
     }
 
     /** What {@code java -jar} would take from the manifest by itself. */
-    static List<String> moduleArguments() {
-        try (JarFile jar = new JarFile(path().toFile())) {
+    static List<String> moduleArguments(Path path) {
+        try (JarFile jar = new JarFile(path.toFile())) {
             Attributes manifest = jar.getManifest().getMainAttributes();
             List<String> arguments = new ArrayList<>();
             for (String option : List.of("Add-Exports", "Add-Opens")) {
@@ -44,7 +44,7 @@ public final class PayaraMicroJar {
             }
             return arguments;
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + path(), e);
+            throw new UncheckedIOException("Cannot read " + path, e);
         }
     }
 }
