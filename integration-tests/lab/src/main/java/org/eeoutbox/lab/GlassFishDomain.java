@@ -119,17 +119,10 @@ public final class GlassFishDomain {
     }
 
     private void bindOpenMq() {
+        systemProperty("imq.hostname", LOOPBACK);
+        systemProperty("imq.jmx.enabled", "false");
         xml.choosePorts(CONFIG + "/system-property[@name='JMS_PROVIDER_PORT']", "value");
-        xml.add(
-                CONFIG,
-                "jms-service",
-                Map.of(
-                        "type",
-                        "EMBEDDED",
-                        "default-jms-host",
-                        "default_JMS_host",
-                        "start-args",
-                        "-Dimq.hostname=" + LOOPBACK + " -Dimq.jmx.enabled=false"));
+        xml.add(CONFIG, "jms-service", Map.of("type", "EMBEDDED", "default-jms-host", "default_JMS_host"));
         xml.add(
                 CONFIG + "/jms-service",
                 "jms-host",
