@@ -107,7 +107,7 @@ public final class TestWar {
      * @return this
      */
     public TestWar messaging() {
-        return libraries("(?!outbox-(api|jpa|ejb-relay)-).*");
+        return libraries("(?!outbox-(api|hibernate|jpa|ejb-relay)-).*");
     }
 
     /**
@@ -116,7 +116,7 @@ public final class TestWar {
      * @return this
      */
     public TestWar capture() {
-        return libraries("(outbox-(api|jpa)|uuid-creator)-.*");
+        return libraries("(outbox-(api|hibernate|jpa)|uuid-creator)-.*");
     }
 
     /**
