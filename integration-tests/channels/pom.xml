@@ -193,7 +193,6 @@
     <profile>
       <id>smoke</id>
       <properties>
-        <excludedGroups/>
         <kafka.old.phase>none</kafka.old.phase>
       </properties>
     </profile>
