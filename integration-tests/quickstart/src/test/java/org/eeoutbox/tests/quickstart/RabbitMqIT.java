@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.RabbitMqBroker;
+import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
+import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,27 @@ class RabbitMqIT {
         }
     }
 
+    @Test
+    void onWildFly() throws Exception {
+        try (ServerProcess server = WildFly.in(directory)
+                .reactiveMessaging()
+                .deploy(warWithoutSmallRye())
+                .start()) {
+            assertDeliversOnce(server.uri(), server.log());
+        }
+    }
+
+    @Test
+    void onOpenLiberty() throws Exception {
+        try (ServerProcess server = OpenLiberty.in(directory)
+                .serverXml(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml")))
+                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+                .deploy(warWithoutSmallRye())
+                .start()) {
+            assertDeliversOnce(server.uri(), server.log());
+        }
+    }
+
     private void assertDeliversOnce(URI server, Path log) throws Exception {
         ShopClient shop = new ShopClient(server.resolve("shop/api/"));
         shop.post("orders", "application/x-www-form-urlencoded", "total=1.11");
@@ -101,6 +125,10 @@ class RabbitMqIT {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUri(broker.uri());
         return factory.newConnection();
+    }
+
+    private Path warWithoutSmallRye() throws IOException {
+        return war(jar -> jar.matches("(outbox-(?!smallrye|starter)|uuid-creator|slf4j-api).*"));
     }
 
     private Path war(Predicate<String> libraries) throws IOException {
