@@ -37,6 +37,7 @@ import org.eeoutbox.lab.Postgres;
 final class CaptureBenchmark {
 
     private static final List<Integer> CONNECTIONS = List.of(1, 4, 16);
+    private static final int WARM_UP_TRANSACTIONS = 240_000;
     private static final String RESOURCE = "jdbc/bench";
     private static final Duration BOOT = Duration.ofMinutes(3);
 
@@ -110,12 +111,7 @@ final class CaptureBenchmark {
     }
 
     private void run() throws SQLException {
-        System.err.println("Warming up ...");
-        for (int i = 0; i < 2; i++) {
-            for (Kind kind : Kind.values()) {
-                measure(kind, 4, Math.max(millis, 2_000));
-            }
-        }
+        warmUp();
         Map<Integer, Samples> samples = new TreeMap<>();
         for (int round = 1; round <= rounds; round++) {
             System.err.println("Round " + round + " of " + rounds + " ...");
@@ -132,11 +128,24 @@ final class CaptureBenchmark {
         print(samples);
     }
 
+    /** Counts transactions rather than time: on a slow machine, the JIT compiler would still take a core in the rounds. */
+    private void warmUp() {
+        System.err.println("Warming up ...");
+        int connections = 4;
+        int slice = 500;
+        double transactions = 0;
+        while (transactions < WARM_UP_TRANSACTIONS) {
+            for (Kind kind : Kind.values()) {
+                transactions += connections * slice * 1_000.0 / measure(kind, connections, slice);
+            }
+        }
+    }
+
     private void print(Map<Integer, Samples> samples) {
         System.out.println(
-                "| connections | one transaction | µs per transaction and connection | transactions/s | ratio"
-                        + " (median) | ratio (least–most) | bar |");
-        System.out.println("|---|---|---|---|---|---|---|");
+                "| connections | one transaction | µs per transaction and connection | transactions/s | throughput"
+                        + " vs baseline, median | minimum–maximum |");
+        System.out.println("|---|---|---|---|---|---|");
         samples.forEach((connections, of) -> of.rows(connections).forEach(System.out::println));
     }
 

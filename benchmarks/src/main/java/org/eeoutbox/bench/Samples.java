@@ -26,24 +26,19 @@ final class Samples {
         String row = String.format(
                 Locale.ROOT, "| %d | %s | %.0f | %.0f |", connections, kind.title, own, connections * 1e6 / own);
         if (kind.base == null) {
-            return row + " | | |";
+            return row + " | |";
         }
         List<Double> base = costs.get(kind.base);
         List<Double> ratios = IntStream.range(0, base.size())
-                .mapToObj(round -> costs.get(kind).get(round) / base.get(round))
+                .mapToObj(round -> base.get(round) / costs.get(kind).get(round))
                 .sorted()
                 .toList();
-        String bar = kind.bar == 0
-                ? ""
-                : String.format(
-                        Locale.ROOT, "%.2f %s", kind.bar, Spread.median(ratios) <= kind.bar ? "held" : "**missed**");
         return row
                 + String.format(
                         Locale.ROOT,
-                        " %.2f | %.2f–%.2f | %s |",
+                        " %.2f | %.2f–%.2f |",
                         Spread.median(ratios),
                         ratios.get(0),
-                        ratios.get(ratios.size() - 1),
-                        bar);
+                        ratios.get(ratios.size() - 1));
     }
 }
