@@ -200,8 +200,7 @@ public final class RabbitMqBroker implements AutoCloseable {
     private Daemon daemon(String program) {
         Process process = launch(program);
         try {
-            Path pidFile = Files.writeString(fileOf(program, ".pid"), process.pid() + "\n");
-            return new Daemon(process, Watchdog.start(pidFile, "KILL"));
+            return new Daemon(process, Watchdog.start(process));
         } catch (IOException e) {
             process.destroyForcibly();
             throw new UncheckedIOException("Cannot start a watchdog for " + program, e);

@@ -26,4 +26,10 @@ final class Watchdog {
                 """;
         return new ProcessBuilder("sh", "-c", script, "database-watchdog", pidFile.toString(), signal).start();
     }
+
+    /** The same with SIGKILL, for a known process. It needs no file, which may be deleted before this JVM ends. */
+    static Process start(Process server) throws IOException {
+        String script = "trap '' INT TERM HUP; while read -r line; do :; done; kill -KILL " + server.pid();
+        return new ProcessBuilder("sh", "-c", script).start();
+    }
 }
