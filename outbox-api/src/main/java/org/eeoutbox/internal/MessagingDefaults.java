@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.spi.ApplicationLoader;
 
 /**
@@ -65,10 +66,7 @@ public final class MessagingDefaults {
                     .beanClass(redirect.factory())
                     .types(Config.class)
                     .qualifiers(redirect.view())
-                    .produceWith(beans -> viewOf(
-                            beans.select(Config.class, redirect.original().toArray(Annotation[]::new))
-                                    .iterator()
-                                    .next()));
+                    .produceWith(beans -> viewOf(redirect.originalConfig(beans)));
         }
     }
 
@@ -100,7 +98,15 @@ public final class MessagingDefaults {
         return channels.isEmpty() ? base : new MessagingConfig(base, channels.values());
     }
 
-    private record Redirect(Class<?> factory, Set<Annotation> original, View view) {}
+    private record Redirect(Class<?> factory, Set<Annotation> original, View view) {
+
+        /** GlassFish resolves this in the extensions' bean archive, which does not always see its Config bean. */
+        Config originalConfig(Instance<Object> beans) {
+            return beans.select(Config.class, original.toArray(Annotation[]::new)).stream()
+                    .findFirst()
+                    .orElseGet(() -> ConfigProvider.getConfig(ApplicationLoader.of(MessagingDefaults.class)));
+        }
+    }
 
     /** Keeps a view away from the application's own injection points. */
     @Qualifier

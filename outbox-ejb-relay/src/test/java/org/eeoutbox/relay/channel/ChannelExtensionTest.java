@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.smallrye.config.SmallRyeConfigProviderResolver;
 import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Vetoed;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.DefinitionException;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +87,13 @@ class ChannelExtensionTest {
         }
     }
 
+    /** As in some deployments on GlassFish. */
+    static class NoConfigBean implements Extension {
+        void veto(@Observes ProcessBeanAttributes<? extends Config> bean) {
+            bean.veto();
+        }
+    }
+
     private SeContainer container;
 
     private void start(String... keysAndValues) {
@@ -134,6 +144,18 @@ class ChannelExtensionTest {
         ChannelExtension extension = container.getBeanManager().getExtension(ChannelExtension.class);
         assertThat(extension.channels()).containsExactlyInAnyOrder("extra", "orders", "outbox");
         assertThat(extension.settings()).isPresent();
+    }
+
+    @Test
+    void publishesWithoutAConfigBean() {
+        configure(Configured.with(connectorWide()));
+        container = SeContainerInitializer.newInstance()
+                .addExtensions(new NoConfigBean())
+                .initialize();
+        assertThat(container.select(Config.class).isUnsatisfied()).isTrue();
+
+        assertThat(publisher().publish(event("orders"))).isNotDone();
+        assertThat(keepingConnector().messages()).hasSize(1);
     }
 
     @Test
