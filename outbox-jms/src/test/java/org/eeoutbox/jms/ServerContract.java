@@ -32,7 +32,7 @@ import shop.Effect;
 abstract class ServerContract {
     static final List<String> QUEUES = List.of("orders", "stored", "parcels", "jobs");
     static final Path RESOURCES = Path.of("src/test/resources/shop");
-    private static final Path QUICKSTART = Path.of("../integration-tests/quickstart/target/shop.war");
+    static final Path QUICKSTART = Path.of("../integration-tests/quickstart/target/shop.war");
 
     private ServerProcess server;
 

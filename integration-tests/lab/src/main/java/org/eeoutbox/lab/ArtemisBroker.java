@@ -77,6 +77,11 @@ public final class ArtemisBroker implements AutoCloseable {
         return "tcp://127.0.0.1:" + port;
     }
 
+    /** The log of all the broker's runs. */
+    public Path log() {
+        return log;
+    }
+
     public long pid() {
         return process.pid();
     }
