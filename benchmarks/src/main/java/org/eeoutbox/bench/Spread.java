@@ -25,7 +25,7 @@ public final class Spread {
     }
 
     /** The median, and the least and the greatest. */
-    static String of(List<Double> values) {
+    public static String of(List<Double> values) {
         double[] sorted =
                 values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", median(values), sorted[0], sorted[sorted.length - 1]);

@@ -48,6 +48,12 @@ class CommandLineTest {
         }
     }
 
+    @Test
+    void rejectsAnUnknownOrMisplacedBroker() throws Exception {
+        assertThat(refusal("brokers", "--broker", "kafka")).contains("jms or rabbitmq", "'kafka'");
+        assertThat(refusal("scale", "--broker", "jms")).contains("an option of brokers");
+    }
+
     private static String refusal(String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("../bin/bench"), Arrays.stream(arguments))
                 .toList());

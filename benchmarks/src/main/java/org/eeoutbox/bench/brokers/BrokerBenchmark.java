@@ -1,0 +1,112 @@
+package org.eeoutbox.bench.brokers;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.concurrent.Callable;
+import org.eeoutbox.bench.Spread;
+import org.eeoutbox.lab.Postgres;
+
+/** Measures a connector's drain speed against a {@link BatchedLoop}, then the heap while the broker is down. */
+record BrokerBenchmark(Backlog backlog, Broker broker, Application application, int events) {
+
+    private static final int WARM_UP_ROUNDS = 2;
+    private static final int OUTAGE_SAMPLES = 7;
+
+    private record Round(double relayPerSecond, double loopPerSecond) {
+        double ratio() {
+            return relayPerSecond / loopPerSecond;
+        }
+    }
+
+    /** Takes the number of rounds, the events per drain, and one or more of {@code jms} and {@code rabbitmq}. */
+    public static void main(String[] arguments) throws Exception {
+        int rounds = Integer.parseInt(arguments[0]);
+        int events = Integer.parseInt(arguments[1]);
+        System.out.printf(
+                Locale.ROOT,
+                "%,d events of 1 KB, %,d aggregates, %d rounds; PostgreSQL, relay in Weld SE.%n"
+                        + "During the outage, the backlog grows by as many events before each heap sample.%n%n",
+                events,
+                Backlog.AGGREGATES,
+                rounds);
+        System.out.println("| broker | relay, events/s | loop, events/s | ratio (range) | outage: heap after GC, MB |");
+        System.out.println("|---|---|---|---|---|");
+        try (Postgres postgres = Postgres.builder().fsync(true).start();
+                Backlog backlog = new Backlog(postgres)) {
+            for (String name : List.of(arguments).subList(2, arguments.length)) {
+                try (Broker broker = start(name);
+                        Application application = new Application(backlog.store(), broker.channelAttributes())) {
+                    new BrokerBenchmark(backlog, broker, application, events).run(name, rounds);
+                }
+            }
+        }
+    }
+
+    private static Broker start(String name) throws Exception {
+        return switch (name) {
+            case "jms" -> new Artemis();
+            case "rabbitmq" -> new RabbitMq();
+            default -> throw new IllegalArgumentException("The broker must be jms or rabbitmq, not '" + name + "'");
+        };
+    }
+
+    private void run(String name, int rounds) throws Exception {
+        List<Round> all = new ArrayList<>();
+        for (int i = 0; i < WARM_UP_ROUNDS + rounds; i++) {
+            all.add(round(i % 2 == 0));
+        }
+        List<Round> measured = all.subList(WARM_UP_ROUNDS, all.size());
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %,.0f | %,.0f | %s | %s |%n",
+                name,
+                Spread.median(measured.stream().map(Round::relayPerSecond).toList()),
+                Spread.median(measured.stream().map(Round::loopPerSecond).toList()),
+                Spread.of(measured.stream().map(Round::ratio).toList()),
+                heapDuringOutage());
+    }
+
+    private Round round(boolean relayFirst) throws Exception {
+        Callable<Long> relay = () -> application.drain(events);
+        Callable<Long> loop = new BatchedLoop(backlog, broker)::drain;
+        double first = eventsPerSecond(relayFirst ? relay : loop);
+        double second = eventsPerSecond(relayFirst ? loop : relay);
+        return relayFirst ? new Round(first, second) : new Round(second, first);
+    }
+
+    private double eventsPerSecond(Callable<Long> drain) throws Exception {
+        backlog.reset(events);
+        long nanos = drain.call();
+        verify("messages at the broker", events, broker.purge());
+        verify("pending events after the drain", 0, backlog.pending());
+        return events * 1e9 / nanos;
+    }
+
+    private String heapDuringOutage() throws Exception {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        StringJoiner samples = new StringJoiner(", ");
+        backlog.reset(0);
+        try (Application.RunningRelay relay = application.startRelay()) {
+            broker.kill();
+            for (int i = 0; i < OUTAGE_SAMPLES; i++) {
+                backlog.append(events);
+                relay.awaitFailedAttempt();
+                memory.gc();
+                samples.add(String.format(
+                        Locale.ROOT, "%.1f", memory.getHeapMemoryUsage().getUsed() / 1e6));
+            }
+        }
+        verify("pending events after the outage", (long) OUTAGE_SAMPLES * events, backlog.pending());
+        return samples.toString();
+    }
+
+    private static void verify(String what, long expected, long actual) {
+        if (actual != expected) {
+            throw new IllegalStateException("Expected " + expected + " " + what + ", but found " + actual);
+        }
+    }
+}
