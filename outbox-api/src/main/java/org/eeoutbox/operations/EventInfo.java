@@ -38,8 +38,8 @@ public record EventInfo(
      * Why an event waits.
      *
      * @param reason {@code retry} after a failure, {@code blocked} behind another event of its aggregate,
-     *     {@code delayed}, {@code replay} to be sent once more, or {@code newer} for a release that understands it;
-     *     later releases may add others
+     *     {@code delayed}, {@code replay} to be sent once more, or {@code resuming} as the next event of an unblocked
+     *     aggregate that is catching up; later releases may add others
      * @param until when it is due, by the database's clock; empty if it waits for another event
      */
     public record Waiting(String reason, Optional<Instant> until) {}

@@ -5,8 +5,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Looks at events and decides about those that the relay has given up, or tries in vain. A CDI bean; every call, reading ones included,
- * needs the role {@value #ROLE}.
+ * Looks at events and decides about those that the relay has given up, or tries in vain. A CDI bean; every call
+ * needs the role {@value #ROLE}, except that {@link #find} and {@link #show} also accept
+ * {@value OutboxInspection#VIEWER_ROLE}.
  *
  * <p>Each call works in transactions of its own: it suspends the caller's JTA transaction and is not undone by its
  * rollback. Operations on an aggregate wait until the relay lets go of its shard, usually for milliseconds and at most
@@ -47,7 +48,7 @@ public interface OutboxOperations {
     Optional<EventDetails> show(UUID id);
 
     /**
-     * What an event carries. The one method that reads payloads.
+     * What an event carries. Not audited, unlike {@link OutboxInspection#reveal}.
      *
      * @param id the event
      * @return the content of what {@link #show} tells about; empty if there is none

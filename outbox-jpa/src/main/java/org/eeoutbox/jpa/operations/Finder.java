@@ -14,7 +14,7 @@ import org.eeoutbox.operations.EventCriteria;
 /** Reads events. */
 final class Finder {
 
-    private static final List<Place> LIVE = List.of(Place.QUARANTINED, Place.WAITING, Place.PENDING);
+    static final List<Place> LIVE = List.of(Place.QUARANTINED, Place.WAITING, Place.PENDING);
 
     /** How far the clocks of nodes, which make ids, may be ahead of that of the database. */
     private static final Duration SKEW = Duration.ofDays(1);
@@ -48,7 +48,7 @@ final class Finder {
         return live.isPresent() ? live : published(sql, id);
     }
 
-    /** When an event of that id may have been captured at the earliest: history and audit have no index of ids. */
+    /** When an event of that id may have been captured at the earliest: this narrows searches of history and audit. */
     static Instant earliest(UUID id) {
         return id.version() == 7
                 ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16).minus(SKEW)

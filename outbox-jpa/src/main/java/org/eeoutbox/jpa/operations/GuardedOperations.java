@@ -3,13 +3,11 @@ package org.eeoutbox.jpa.operations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.UnsatisfiedResolutionException;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eeoutbox.OutboxRoleRequiredException;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
@@ -40,30 +38,21 @@ public class GuardedOperations implements OutboxOperations {
     protected GuardedOperations() {}
 
     private OutboxOperations asCaller() {
-        return database.as(operator()
-                .orElseThrow(() -> new OutboxRoleRequiredException(
-                        "Operations on the outbox need the role '" + ROLE + "'. Grant it to the caller.")));
+        return database.as(RoleCheck.operator(beans));
     }
 
-    private Optional<String> operator() {
-        try {
-            return ContainerCaller.operator(beans);
-        } catch (LinkageError | UnsatisfiedResolutionException e) {
-            throw new OutboxRoleRequiredException(
-                    "Operations on the outbox need the role '" + ROLE + "', but Jakarta Security is unavailable."
-                            + " Enable it; on Open Liberty, add the feature appSecurity-5.0.",
-                    e);
-        }
+    private OutboxOperations asViewer() {
+        return database.as(RoleCheck.viewer(beans));
     }
 
     @Override
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
-        return asCaller().find(criteria, limit, from);
+        return asViewer().find(criteria, limit, from);
     }
 
     @Override
     public Optional<EventDetails> show(UUID id) {
-        return asCaller().show(id);
+        return asViewer().show(id);
     }
 
     @Override

@@ -5,18 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.Repair;
 
 /** The operations of one operator, in local transactions. */
@@ -32,19 +33,13 @@ final class JdbcOperations implements OutboxOperations {
 
     @Override
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
-        if (limit < 1 || limit > MAX_PAGE) {
-            throw new OutboxOperationException(
-                    "The page size is " + limit + "; it must be from 1 to " + MAX_PAGE + ".");
-        }
+        Paging paging = new Paging(limit, MAX_PAGE);
         Conditions conditions = Conditions.of(criteria);
         from.ifPresent(position -> Position.apply(conditions, Place.of(criteria.state()), position));
-        List<Row> rows =
-                transactions.run("find events", session -> Finder.page(session.sql(), criteria, conditions, limit + 1));
-        boolean more = rows.size() > limit;
-        List<Row> page = more ? rows.subList(0, limit) : rows;
-        return new EventPage(
-                page.stream().map(Row::info).toList(),
-                more ? Optional.of(Position.after(page.get(limit - 1))) : Optional.empty());
+        List<Row> rows = transactions.run(
+                "find events", session -> Finder.page(session.sql(), criteria, conditions, paging.rowsToRead()));
+        Page<EventInfo> page = paging.page(rows, Row::info, Position::after);
+        return new EventPage(page.items(), page.next());
     }
 
     @Override

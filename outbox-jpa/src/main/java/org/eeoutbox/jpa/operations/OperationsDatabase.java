@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 
 /**
@@ -37,6 +38,12 @@ public final class OperationsDatabase {
     public OutboxOperations as(String actor) {
         schema.dialect();
         return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")));
+    }
+
+    /** Like {@link #as}, for the read-only views. */
+    public OutboxInspection inspectAs(String actor) {
+        schema.dialect();
+        return new JdbcInspection(transactions, new Audit(requireNonNull(actor, "actor")));
     }
 
     /**

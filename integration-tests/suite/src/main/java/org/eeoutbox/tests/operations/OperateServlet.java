@@ -24,6 +24,7 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
 
@@ -39,6 +40,9 @@ public class OperateServlet extends HttpServlet {
 
     @Inject
     transient OutboxOperations operations;
+
+    @Inject
+    transient OutboxInspection inspection;
 
     @Resource
     transient UserTransaction transaction;
@@ -61,6 +65,16 @@ public class OperateServlet extends HttpServlet {
     private String answer(String what) throws Exception {
         return switch (what) {
             case "everything" -> everything();
+            case "read" ->
+                refusals(List.of(
+                        () -> operations.find(EventCriteria.in(EventState.PENDING), 1, Optional.empty()),
+                        () -> operations.show(ID),
+                        inspection::overview,
+                        inspection::quarantineCauses,
+                        inspection::consumers,
+                        () -> inspection.timeline(AGGREGATE, 1, Optional.empty()),
+                        () -> inspection.audit(Optional.empty(), 1, Optional.empty())));
+            case "reveal" -> inspection.reveal(ID, WHY.reason()).toString();
             case "pause" -> operations.pause("orders", WHY).explanation();
             case "pauseThenRollBack" -> pauseThenRollBack();
             case "audit" -> audit();
@@ -85,6 +99,10 @@ public class OperateServlet extends HttpServlet {
                 () -> operations.replay(EventCriteria.in(EventState.PUBLISHED), WHY, soFar -> {}),
                 () -> operations.pause("orders", WHY),
                 () -> operations.resume("orders", WHY));
+        return refusals(all);
+    }
+
+    private static String refusals(List<Runnable> all) {
         List<String> refusals = new ArrayList<>();
         for (Runnable operation : all) {
             try {

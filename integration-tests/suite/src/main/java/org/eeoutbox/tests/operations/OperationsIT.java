@@ -65,6 +65,18 @@ class OperationsIT {
         assertThat(ask(Users.OPERATOR, "audit")).isEqualTo("olga resume 0");
     }
 
+    @Test
+    void aViewerReadsEverythingButPayloads() throws IOException, InterruptedException {
+        assertThat(ask(Users.VIEWER, "read")).isEqualTo("0 of 7 refused by []");
+        assertThat(ask(Users.VIEWER, "everything")).isEqualTo("11 of 13 refused by [OutboxRoleRequiredException]");
+        assertThat(ask(Users.VIEWER, "reveal")).startsWith("OutboxRoleRequiredException");
+        assertThat(ask(Users.OPERATOR, "read")).isEqualTo("0 of 7 refused by []");
+        assertThat(ask(Users.OPERATOR, "reveal")).isEqualTo("Optional.empty");
+        for (String caller : new String[] {NOBODY, Users.OTHER}) {
+            assertThat(ask(caller, "read")).isEqualTo("7 of 7 refused by [OutboxRoleRequiredException]");
+        }
+    }
+
     private String ask(String caller, String what) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(application + "operate?what=" + what));
         if (!caller.equals(NOBODY)) {

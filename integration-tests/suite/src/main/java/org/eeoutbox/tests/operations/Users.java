@@ -7,14 +7,16 @@ import jakarta.security.enterprise.credential.UsernamePasswordCredential;
 import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import jakarta.security.enterprise.identitystore.IdentityStore;
 import java.util.Set;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 
-/** Who may log in: an operator, and someone who is none. */
+/** Who may log in: an operator, a viewer, and someone who is neither. */
 @ApplicationScoped
 @BasicAuthenticationMechanismDefinition(realmName = "outbox")
 public class Users implements IdentityStore {
 
     static final String OPERATOR = "olga";
+    static final String VIEWER = "vera";
     static final String OTHER = "rita";
     static final String PASSWORD = "secret";
 
@@ -25,6 +27,9 @@ public class Users implements IdentityStore {
         }
         if (credential instanceof UsernamePasswordCredential login && login.compareTo(OTHER, PASSWORD)) {
             return new CredentialValidationResult(OTHER, Set.of("guest"));
+        }
+        if (credential instanceof UsernamePasswordCredential login && login.compareTo(VIEWER, PASSWORD)) {
+            return new CredentialValidationResult(VIEWER, Set.of(OutboxInspection.VIEWER_ROLE));
         }
         return CredentialValidationResult.INVALID_RESULT;
     }

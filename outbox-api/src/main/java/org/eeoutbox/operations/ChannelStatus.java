@@ -1,0 +1,47 @@
+package org.eeoutbox.operations;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One channel, as the tables show it. They do not record whether a node can reach its broker.
+ *
+ * @param name the channel
+ * @param state the first state that applies
+ * @param reason the state explained in English; not for parsing
+ * @param pending events that are ready to publish
+ * @param waiting events that wait for a retry, a time or another event
+ * @param quarantined quarantined events
+ * @param blocked blocked aggregates
+ * @param oldest the oldest of the pending events that are next in their shards; empty if none is pending
+ * @param lag the time since {@code oldest} occurred; zero if none is pending
+ */
+@NullMarked
+public record ChannelStatus(
+        String name,
+        State state,
+        String reason,
+        Count pending,
+        Count waiting,
+        Count quarantined,
+        Count blocked,
+        Optional<EventInfo> oldest,
+        Duration lag) {
+
+    /** A channel's state, in order of precedence. Later releases may add states. */
+    public enum State {
+        /** It has events, but no relay has registered it. */
+        UNSERVED,
+        /** It was paused, by an operator or because an external reader may have missed events. */
+        PAUSED,
+        /** An external reader publishes it, so pending events may have been published already. */
+        EXTERNAL,
+        /** A pending event is more than a minute old, or a waiting one is overdue by as much. */
+        LAGGING,
+        /** It has quarantined events or blocked aggregates. */
+        DEGRADED,
+        /** None of the above. */
+        OK
+    }
+}

@@ -1,0 +1,81 @@
+package org.eeoutbox.operations;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Shows the state of the outbox, as its tables hold it for all nodes together. A thread-safe CDI bean.
+ *
+ * <pre>{@code
+ * for (ChannelStatus channel : inspection.overview().channels()) {
+ *     out.println(channel.name() + ": " + channel.reason());
+ * }
+ * }</pre>
+ *
+ * <p>{@link #reveal} needs the role {@value OutboxOperations#ROLE}. The other methods also accept {@value #VIEWER_ROLE}
+ * and never read payloads or headers. No method locks events, so one that moves during a call may be missed or counted
+ * twice. Transactions and exceptions are as in {@link OutboxOperations}.
+ */
+@NullMarked
+public interface OutboxInspection {
+
+    /** The role that may read everything except payloads and headers. */
+    String VIEWER_ROLE = "outbox-viewer";
+
+    /** The largest page size. */
+    int MAX_PAGE = 1_000;
+
+    /**
+     * Reports each channel's state and backlog. The cost grows with neither backlog nor history.
+     *
+     * @return the overview
+     */
+    Overview overview();
+
+    /**
+     * Groups all quarantined events by channel, event type and error kind.
+     *
+     * @return the 100 largest groups, largest first
+     */
+    List<QuarantineCause> quarantineCauses();
+
+    /**
+     * Lists an aggregate's events in all states, newest first, as far back as history is retained.
+     *
+     * @param aggregate the aggregate
+     * @param limit the page size, from 1 to {@value #MAX_PAGE}
+     * @param from {@link Page#next()} of the previous page; empty for the first page
+     * @return one page, and what blocks the aggregate
+     */
+    Timeline timeline(AggregateKey aggregate, int limit, Optional<String> from);
+
+    /**
+     * Lists the consumers that have rows in this database's inbox.
+     *
+     * @return at most {@value #MAX_PAGE}, by name
+     * @throws org.eeoutbox.OutboxStoreException if the database user may not read the inbox; the message has the fix
+     */
+    List<ConsumerInfo> consumers();
+
+    /**
+     * Lists the audit log, newest first.
+     *
+     * @param event restricts the list to one event; empty for all entries
+     * @param limit the page size, from 1 to {@value #MAX_PAGE}
+     * @param from {@link Page#next()} of the previous page; empty for the first page
+     * @return one page
+     */
+    Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from);
+
+    /**
+     * Reads an event's payload and headers. Returns them only after an audit entry with the action {@code reveal} is
+     * committed.
+     *
+     * @param id the event
+     * @param reason for the audit log; the rules of {@link Intent} apply
+     * @return the content as stored; empty if there is no such event
+     */
+    Optional<EventContent> reveal(UUID id, String reason);
+}

@@ -1,0 +1,139 @@
+package org.eeoutbox.jpa.operations;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.Place.Row;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.Overview;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Derives each channel's state from the tables. Never reads history. */
+@NullMarked
+record OverviewQuery(Sql sql, Instant now) {
+
+    private static final Duration MAX_LAG = Duration.ofMinutes(1);
+
+    /** An aggregate that is catching up after a block keeps its row in outbox_blocked, but is healthy. */
+    private static final String BLOCKED = "outbox_blocked b WHERE channel = ? AND held AND NOT EXISTS"
+            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason = 'resuming') ORDER BY shard";
+
+    private record Registration(
+            int shards, boolean external, @Nullable Instant pausedSince) {}
+
+    private record Verdict(State state, String reason) {}
+
+    Overview read() throws SQLException {
+        Map<String, Registration> registered = new HashMap<>();
+        sql.forEach(
+                row -> registered.put(
+                        row.getString(1), new Registration(row.getInt(2), row.getBoolean(3), sql.instant(row, 4))),
+                "SELECT channel, " + Publisher.SHARDS + ", " + Publisher.EXTERNAL.condition()
+                        + ", paused_since FROM outbox_channel");
+        Set<String> names = new TreeSet<>(registered.keySet());
+        for (Place place : Finder.LIVE) {
+            names.addAll(Scans.distinct(sql, place.table(), "channel"));
+        }
+        List<ChannelStatus> channels = new ArrayList<>();
+        for (String name : names) {
+            channels.add(status(name, registered.get(name)));
+        }
+        return new Overview(now, channels);
+    }
+
+    private ChannelStatus status(String channel, @Nullable Registration registration) throws SQLException {
+        String byAggregate = " WHERE channel = ? ORDER BY aggregatetype, aggregateid, position";
+        Count pending = Scans.count(sql, "outbox_event WHERE channel = ? ORDER BY shard, position", channel);
+        Count waiting = Scans.count(sql, "outbox_waiting" + byAggregate, channel);
+        Count quarantined = Scans.count(sql, "outbox_quarantine" + byAggregate, channel);
+        Count blocked = Scans.count(sql, BLOCKED, channel);
+        Optional<EventInfo> oldest = oldest(channel);
+        // A node's clock may be ahead of the database's.
+        Duration lag = oldest.map(event -> Duration.between(event.occurredAt(), now))
+                .filter(age -> !age.isNegative())
+                .orElse(Duration.ZERO);
+        Verdict verdict = verdict(channel, registration, lag, quarantined, blocked);
+        return new ChannelStatus(
+                channel, verdict.state(), verdict.reason(), pending, waiting, quarantined, blocked, oldest, lag);
+    }
+
+    private Verdict verdict(
+            String channel, @Nullable Registration registration, Duration lag, Count quarantined, Count blocked)
+            throws SQLException {
+        if (registration == null) {
+            return new Verdict(State.UNSERVED, "No relay has registered this channel.");
+        }
+        if (registration.pausedSince() != null) {
+            return new Verdict(State.PAUSED, pause(channel, registration.pausedSince()));
+        }
+        if (registration.external()) {
+            return new Verdict(State.EXTERNAL, "An external reader publishes this channel.");
+        }
+        if (lag.compareTo(MAX_LAG) > 0) {
+            return new Verdict(State.LAGGING, "The oldest pending event is " + lag.toSeconds() + " s old.");
+        }
+        if (hasOverdue(channel, registration.shards())) {
+            return new Verdict(State.LAGGING, "Waiting events are more than " + MAX_LAG.toSeconds() + " s overdue.");
+        }
+        return quarantined.value() + blocked.value() > 0
+                ? new Verdict(
+                        State.DEGRADED, "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + ".")
+                : new Verdict(State.OK, "No event is late, blocked or quarantined.");
+    }
+
+    /** The audit entry may have expired. Refused pauses have a detail. */
+    private String pause(String channel, Instant since) throws SQLException {
+        Optional<String> cause = sql.first(
+                row -> " by " + row.getString(1) + ": " + row.getString(2),
+                "SELECT actor, reason FROM outbox_audit WHERE at >= ? AND channel = ? AND action = 'pause'"
+                        + " AND detail IS NULL ORDER BY at" + sql.syntax().limit(1),
+                since,
+                channel);
+        return "Paused at " + since.truncatedTo(ChronoUnit.SECONDS) + cause.orElse(".");
+    }
+
+    private boolean hasOverdue(String channel, int shards) throws SQLException {
+        String all = IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        return sql.exists(
+                "SELECT 1 FROM outbox_waiting WHERE channel = ? AND shard IN (" + all + ") AND available_at < ?"
+                        + sql.syntax().limit(1),
+                channel,
+                now.minus(MAX_LAG));
+    }
+
+    private Optional<EventInfo> oldest(String channel) throws SQLException {
+        List<EventInfo> heads = new ArrayList<>();
+        for (Optional<Row> head = headAfter(channel, -1);
+                head.isPresent();
+                head = headAfter(channel, head.get().shard())) {
+            heads.add(head.get().info());
+        }
+        return heads.stream().min(Comparator.comparing(EventInfo::occurredAt));
+    }
+
+    private Optional<Row> headAfter(String channel, int shard) throws SQLException {
+        return sql.first(
+                row -> Place.PENDING.row(sql, row),
+                Place.PENDING.select() + " WHERE e.channel = ? AND e.shard > ? ORDER BY e.channel, e.shard, e.position"
+                        + sql.syntax().limit(1),
+                channel,
+                shard);
+    }
+}

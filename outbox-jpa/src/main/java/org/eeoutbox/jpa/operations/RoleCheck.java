@@ -1,0 +1,37 @@
+package org.eeoutbox.jpa.operations;
+
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.UnsatisfiedResolutionException;
+import java.util.List;
+import org.eeoutbox.OutboxRoleRequiredException;
+import org.eeoutbox.operations.OutboxInspection;
+import org.eeoutbox.operations.OutboxOperations;
+import org.jspecify.annotations.NullMarked;
+
+/** Returns the caller's name, or throws {@link OutboxRoleRequiredException}. Loads without Jakarta Security. */
+@NullMarked
+final class RoleCheck {
+
+    private RoleCheck() {}
+
+    static String operator(Instance<Object> beans) {
+        return require(beans, List.of(OutboxOperations.ROLE));
+    }
+
+    static String viewer(Instance<Object> beans) {
+        return require(beans, List.of(OutboxOperations.ROLE, OutboxInspection.VIEWER_ROLE));
+    }
+
+    private static String require(Instance<Object> beans, List<String> roles) {
+        String need = "Operations on the outbox need the role '" + String.join("' or '", roles) + "'";
+        try {
+            return ContainerCaller.inAnyRole(beans, roles)
+                    .orElseThrow(() -> new OutboxRoleRequiredException(need + ". Grant it to the caller."));
+        } catch (LinkageError | UnsatisfiedResolutionException e) {
+            throw new OutboxRoleRequiredException(
+                    need + ", but Jakarta Security is unavailable."
+                            + " Enable it; on Open Liberty, add the feature appSecurity-5.0.",
+                    e);
+        }
+    }
+}
