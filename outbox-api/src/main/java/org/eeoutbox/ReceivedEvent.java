@@ -69,12 +69,12 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
     public ReceivedEvent {
         requireNonNull(position, "position");
         if (requireNonNull(id, "id").isBlank() || id.length() > MAX_ID) {
-            throw new OutboxMessageException("An event id has " + id.length() + " characters; the inbox takes those"
-                    + " with 1 to " + MAX_ID + " that are not all blank.");
+            throw new OutboxMessageException("An event id has " + id.length() + " characters; the inbox accepts 1 to "
+                    + MAX_ID + " that are not all blank.");
         }
         if (!isStorable(id)) {
             throw new OutboxMessageException(
-                    "An event id contains the character U+0000 or half of a surrogate pair, which databases do not keep.");
+                    "An event id contains the character U+0000 or half of a surrogate pair, which databases cannot store.");
         }
         if (requireNonNull(idScope, "idScope").isPresent()
                 && !OF_UUID.matcher(id).matches()) {

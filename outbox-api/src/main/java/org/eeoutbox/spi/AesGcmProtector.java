@@ -135,7 +135,7 @@ public final class AesGcmProtector implements PayloadProtector {
                     .put(secret)
                     .array();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("This Java cannot encrypt with AES in GCM.", e);
+            throw new IllegalStateException("This JVM does not support AES-GCM.", e);
         }
     }
 

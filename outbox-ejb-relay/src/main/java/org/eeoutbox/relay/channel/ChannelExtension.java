@@ -149,10 +149,11 @@ public class ChannelExtension implements Extension {
             }
         }
         if (!MESSAGING_IS_THERE && !names.isEmpty()) {
-            problems.add(new OutboxConfigurationException("Events leave through Reactive Messaging, and the application"
-                    + " has none: on Payara add outbox-smallrye to it, on WildFly switch its subsystem on, on Open"
-                    + " Liberty the feature mpReactiveMessaging-3.0. If another server publishes, set '"
-                    + RelayMode.KEY + "' to 'off'."));
+            problems.add(new OutboxConfigurationException(
+                    "Publishing needs Reactive Messaging, which is missing: on Payara add"
+                            + " outbox-smallrye, on WildFly enable the subsystem, on Open Liberty enable the"
+                            + " feature mpReactiveMessaging-3.0. If another server publishes, set '"
+                            + RelayMode.KEY + "' to 'off'."));
         }
         for (String channel : names) {
             try {
@@ -170,7 +171,7 @@ public class ChannelExtension implements Extension {
             if (KnownKeys.channelOf(key).filter(name -> !names.contains(name)).isPresent()
                     && !KnownKeys.isGuessed(config, key)) {
                 RelayLog.CHANNEL_SETTING.log("The key '" + key
-                        + "' names no channel of the relay and has no effect; there are " + names + ".");
+                        + "' names no channel of the relay and has no effect; the channels are " + names + ".");
             }
         }
         readSettings();

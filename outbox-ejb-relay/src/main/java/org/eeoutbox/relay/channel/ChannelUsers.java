@@ -62,9 +62,8 @@ final class ChannelUsers {
     void refuseFor(String channel) {
         String user = users.get(channel);
         if (user != null) {
-            throw new OutboxConfigurationException(
-                    "The channel '" + channel + "' belongs to the outbox, and the" + " application uses it too: " + user
-                            + ". Use another channel there; it may lead to the same topic.");
+            throw new OutboxConfigurationException("The channel '" + channel + "' belongs to the outbox, and the"
+                    + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
         }
     }
 

@@ -88,7 +88,7 @@ final class Line implements Sink, Flow.Publisher<Message<Object>>, Flow.Subscrip
                 connector.onComplete();
             }
             while (cancelled && !waiting.isEmpty()) {
-                waiting.remove().nack(new IOException("The channel is being connected anew."));
+                waiting.remove().nack(new IOException("The channel is reconnecting."));
             }
             taken = turns.addAndGet(-taken);
         } while (taken > 0);

@@ -120,7 +120,7 @@ public record RelaySettings(
     }
 
     private static boolean skips(ConfigReader settings, String key) {
-        String rule = "'hold' (later events of the aggregate wait) or 'skip' (they leave)";
+        String rule = "'hold' (later events of the aggregate wait) or 'skip' (they are published)";
         return settings.choice(key, OnQuarantine.HOLD, rule) == OnQuarantine.SKIP;
     }
 
@@ -131,8 +131,8 @@ public record RelaySettings(
             throw ConfigReader.invalid(
                     SEND_TIMEOUT_KEY,
                     settings.text(SEND_TIMEOUT_KEY).orElseThrow(),
-                    "longer than the client of every channel goes on trying (here " + longestDelivery
-                            + "; for Kafka 'delivery.timeout.ms'), or a slow healthy send goes out twice");
+                    "longer than every channel's delivery timeout (here " + longestDelivery
+                            + "; for Kafka 'delivery.timeout.ms'), or a slow send is published twice");
         }
         return timeout;
     }

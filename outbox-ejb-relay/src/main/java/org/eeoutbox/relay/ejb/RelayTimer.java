@@ -163,7 +163,7 @@ public class RelayTimer {
                             ? "The relay has no outbox tables to read: add outbox-jpa to the application," + " or set '"
                                     + RelayMode.KEY + "' to 'off'."
                             : "The relay finds more than one bean of type " + OutboxStore.class.getName()
-                                    + ": leave one of them.");
+                                    + ": keep only one.");
         }
         return stores.get();
     }

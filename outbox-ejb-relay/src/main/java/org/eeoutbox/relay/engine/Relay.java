@@ -107,7 +107,7 @@ public final class Relay {
      */
     public void start() {
         if (!started.compareAndSet(false, true)) {
-            throw new IllegalStateException("A relay starts once; make another.");
+            throw new IllegalStateException("A relay cannot be restarted; create a new one.");
         }
         beat.lock();
         try {

@@ -119,7 +119,7 @@ final class Sender {
             Send overdue = ledger.oldestSent();
             failed(
                     overdue,
-                    new TimeoutException("No answer within " + relay.config().sendTimeout() + " from channel '"
+                    new TimeoutException("No ack within " + relay.config().sendTimeout() + " from channel '"
                             + channel.name() + "' to event " + overdue.event.id()),
                     /* timedOut= */ true);
         }

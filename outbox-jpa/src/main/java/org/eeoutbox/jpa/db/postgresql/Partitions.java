@@ -137,8 +137,8 @@ final class Partitions implements RetentionDialect.HistoryTables {
             switch (String.valueOf(e.getSQLState())) {
                 // The last is one that begins within a partition of another width.
                 case LOCK_NOT_FREE, ROWS_IN_DEFAULT, OVERLAP ->
-                    LOG.log(System.Logger.Level.DEBUG, "{0} is made later.", name);
-                case MADE_BY_ANOTHER -> LOG.log(System.Logger.Level.DEBUG, "Another node has made {0}.", name);
+                    LOG.log(System.Logger.Level.DEBUG, "{0} will be created later.", name);
+                case MADE_BY_ANOTHER -> LOG.log(System.Logger.Level.DEBUG, "Another node has created {0}.", name);
                 case NO_RIGHT -> {
                     mayNot = true;
                     LOG.log(
@@ -159,8 +159,8 @@ final class Partitions implements RetentionDialect.HistoryTables {
             told = true;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "OUTBOX-122 outbox_published_default is too large to make partitions beside it; old rows are"
-                            + " deleted one by one. Put a new one into its place (docs/operations/README.md).");
+                    "OUTBOX-122 outbox_published_default is too large to add partitions; old rows are"
+                            + " deleted one by one. Replace it (docs/operations/README.md).");
         }
         return small;
     }
@@ -189,7 +189,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
         } catch (SQLException e) {
             switch (String.valueOf(e.getSQLState())) {
                 case LOCK_NOT_FREE -> {
-                    LOG.log(System.Logger.Level.DEBUG, "{0} is in use and dropped later.", partition);
+                    LOG.log(System.Logger.Level.DEBUG, "{0} is in use and will be dropped later.", partition);
                     return false;
                 }
                 case DROPPED_BY_ANOTHER ->

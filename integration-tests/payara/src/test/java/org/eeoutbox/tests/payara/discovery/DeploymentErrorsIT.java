@@ -139,7 +139,7 @@ class DeploymentErrorsIT {
             relay      | 'outbox.relay' is 'on'; it must be 'polling', 'off' or 'external'.
             nounit     | No persistence unit of the application includes the outbox
             channels   | The channel 'orders' belongs to the outbox, and the application uses it too: @Channel at
-            unwired    | Events leave through Reactive Messaging, and the application has none: on Payara add outbox-smallrye
+            unwired    | Publishing needs Reactive Messaging, which is missing: on Payara add outbox-smallrye
             channels   | 'nowhere', which has no connector: set 'mp.messaging.outgoing.nowhere.connector'
             """)
     void isRefusedWithASentenceThatNamesTheCure(String context, String sentence) {
