@@ -26,7 +26,7 @@ final class QueueSubscription implements Subscription {
     private static final long STOP_MILLIS = 3_000;
 
     /** A validated incoming channel. */
-    record Source(String channel, Connections connections, Topology.BoundQueue queue, int prefetch, boolean rejects) {
+    record Source(String channel, Connections connections, Topology.BoundQueue queue, int prefetch) {
 
         static Source of(Attributes attributes) {
             String strategy =
@@ -36,9 +36,8 @@ final class QueueSubscription implements Subscription {
             return new Source(
                     attributes.channel(),
                     new Connections(attributes),
-                    Topology.BoundQueue.of(attributes),
-                    attributes.unsignedShort("prefetch", 100),
-                    strategy.equals("reject"));
+                    Topology.BoundQueue.of(attributes, strategy.equals("reject")),
+                    attributes.unsignedShort("prefetch", 100));
         }
     }
 
@@ -176,7 +175,7 @@ final class QueueSubscription implements Subscription {
         }
 
         private void nack(long tag) {
-            if (source.rejects()) {
+            if (source.queue().rejects()) {
                 respond(open -> open.basicReject(tag, false));
             } else {
                 // Requeueing only this message would let the prefetched ones overtake it, and retry without a pause.

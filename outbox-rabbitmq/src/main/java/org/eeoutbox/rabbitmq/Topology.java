@@ -3,6 +3,7 @@ package org.eeoutbox.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,13 +65,16 @@ interface Topology {
     }
 
     /** A queue and its bindings. */
-    record BoundQueue(String name, Exchange exchange, List<String> routingKeys, boolean create) implements Topology {
+    record BoundQueue(String name, Exchange exchange, List<String> routingKeys, boolean create, boolean rejects)
+            implements Topology {
 
         /** One active consumer keeps the order across nodes. By default a message is dropped after 20 redeliveries. */
         private static final Map<String, Object> ARGUMENTS = Map.of(
                 "x-queue-type", "quorum", "x-single-active-consumer", true, "x-delivery-limit", Integer.MAX_VALUE);
 
-        static BoundQueue of(Attributes attributes) {
+        private static final String DEAD = ".dlq";
+
+        static BoundQueue of(Attributes attributes, boolean rejects) {
             Exchange exchange = Exchange.of(attributes);
             boolean create = attributes.flag("queue.declare", true);
             Optional<String> given = attributes.text("routing-keys");
@@ -85,7 +89,10 @@ interface Topology {
                     "routing-keys",
                     keys.stream().allMatch(Attributes::isShort),
                     "a list of keys of at most " + Attributes.MAX_NAME_BYTES + " bytes each");
-            return new BoundQueue(attributes.name("queue.name", attributes.channel()), exchange, keys, create);
+            String name = attributes.name("queue.name", attributes.channel());
+            attributes.check(
+                    "queue.name", !rejects || Attributes.isShort(name + DEAD), "short enough for the suffix " + DEAD);
+            return new BoundQueue(name, exchange, keys, create, rejects);
         }
 
         @Override
@@ -96,13 +103,33 @@ interface Topology {
             createIfMissing(
                     connection,
                     channel -> channel.queueDeclarePassive(name),
-                    channel -> channel.queueDeclare(name, true, false, false, ARGUMENTS));
+                    channel -> channel.queueDeclare(
+                            name, true, false, false, rejects ? withDeadLetters(connection) : ARGUMENTS));
             if (!exchange.name().isEmpty()) {
                 exchange.declare(connection);
                 for (String key : routingKeys) {
                     run(connection, channel -> channel.queueBind(name, exchange.name(), key));
                 }
             }
+        }
+
+        /** Creates the queue that keeps rejected messages. At-least-once dead-lettering requires reject-publish. */
+        private Map<String, Object> withDeadLetters(BrokerConnection connection) throws IOException {
+            createIfMissing(
+                    connection,
+                    channel -> channel.queueDeclarePassive(name + DEAD),
+                    channel -> channel.queueDeclare(
+                            name + DEAD,
+                            true,
+                            false,
+                            false,
+                            Map.of("x-queue-type", "quorum", "x-delivery-limit", Integer.MAX_VALUE)));
+            Map<String, Object> arguments = new HashMap<>(ARGUMENTS);
+            arguments.put("x-dead-letter-exchange", "");
+            arguments.put("x-dead-letter-routing-key", name + DEAD);
+            arguments.put("x-dead-letter-strategy", "at-least-once");
+            arguments.put("x-overflow", "reject-publish");
+            return arguments;
         }
     }
 }

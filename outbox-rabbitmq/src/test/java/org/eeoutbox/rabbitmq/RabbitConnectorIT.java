@@ -227,6 +227,16 @@ class RabbitConnectorIT {
     }
 
     @Test
+    void rejectKeepsTheMessagesOfAQueueThatTheConnectorCreated() throws Exception {
+        Supplier<Message<?>> in = subscribe(wiring.incoming("own", "failure-strategy=reject"));
+        awaitAck(wiring.outgoing("own"), "any");
+
+        in.get().nack(new IllegalStateException());
+
+        await().atMost(TIMEOUT).until(() -> admin.drain("own.dlq").size() == 1);
+    }
+
+    @Test
     void aConsumerRecreatesItsDeletedQueue() throws Exception {
         Supplier<Message<?>> in = subscribe(wiring.incoming("deleted"));
         var out = wiring.outgoing("deleted");
