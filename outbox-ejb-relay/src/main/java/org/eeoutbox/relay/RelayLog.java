@@ -52,7 +52,8 @@ public enum RelayLog {
             "%2$s events of channel '%1$s' were already settled, by another relay or before a "
                     + "connection failure; they may be published twice.%3$s"),
     /** An event failed through its own fault. */
-    POSTPONED(216, Level.WARNING, "Event %2$s of channel '%1$s' failed on attempt %3$s; retrying in %4$s.%5$s"),
+    POSTPONED(
+            216, Level.WARNING, "Event %2$s of channel '%1$s' failed (attempts counted: %3$s); retrying in %4$s.%5$s"),
     /** An event was given up. */
     QUARANTINED(
             217,

@@ -3,10 +3,13 @@ package org.eeoutbox.relay.channel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ConfigReader;
@@ -17,6 +20,9 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** Finds each channel's broker binding and lets it validate the channel. */
 final class ChannelReader {
+
+    private static final Pattern DOLLAR_PLACEHOLDER = Pattern.compile("(?i)\\$\\{((?:aggregate|event)?[._-]?type)}");
+    private static final String NO_DOLLAR = "free of unset properties; write {aggregateType} and {eventType} without $";
 
     private final Config config;
     private final Attributes.Sources sources;
@@ -63,6 +69,7 @@ final class ChannelReader {
         if (!withDefaults) {
             requireListed(MessagingKeys.channel(channel), key);
         }
+        requireNoDollar(MessagingKeys.channel(channel));
         requireExpanded(MessagingKeys.channel(channel) + DestinationTemplate.ATTRIBUTE);
         try {
             BrokerBinding binding = binding(key, connector);
@@ -90,13 +97,31 @@ final class ChannelReader {
         return found.get(0);
     }
 
+    /** Reads the sources, because Payara silently expands an unset property to nothing. */
+    private void requireNoDollar(String prefix) {
+        for (String attribute :
+                List.of(DestinationTemplate.ATTRIBUTE, "destination", "routing-key", "topic", "address")) {
+            String key = prefix + attribute;
+            String raw = StreamSupport.stream(config.getConfigSources().spliterator(), false)
+                    .map(source -> source.getValue(key))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse("");
+            if (DOLLAR_PLACEHOLDER
+                    .matcher(raw)
+                    .results()
+                    .anyMatch(found -> sources.config().text(found.group(1)).isEmpty())) {
+                throw ConfigReader.invalid(key, raw, NO_DOLLAR);
+            }
+        }
+    }
+
     /** Config hides a value with an unknown expression, which would send all events to the default destination. */
     private void requireExpanded(String key) {
         if (sources.config().text(key).isEmpty() && sources.config().keys().contains(key)) {
             String raw = config.getConfigValue(key).getRawValue();
             if (raw != null && raw.matches(".*\\$\\{[^:}]*}.*")) {
-                throw ConfigReader.invalid(
-                        key, raw, "free of unset properties; write {aggregateType} and {eventType} without $");
+                throw ConfigReader.invalid(key, raw, NO_DOLLAR);
             }
         }
     }

@@ -45,7 +45,7 @@ final class Destinations {
         UnavailableException(String destination, String reason) {
             super(
                     "The destination '" + destination + "' is unavailable (" + reason
-                            + "). Check that it exists and that the application may write to it.",
+                            + "). Check that it exists or is routed to a queue, and that the application may write to it.",
                     null,
                     true,
                     false);

@@ -25,6 +25,9 @@ public final class ChannelStates implements RelayListener {
         private volatile boolean everConfirmed;
         private volatile boolean open;
         private volatile boolean hasWork;
+        private volatile boolean lastSendFailed;
+        private volatile boolean turnedAway;
+        private volatile long retryAt;
     }
 
     private final Map<String, State> states = new TreeMap<>();
@@ -62,6 +65,9 @@ public final class ChannelStates implements RelayListener {
         if (state.open && (state.hasWork || unanswered > 0)) {
             return Optional.of("unavailable");
         }
+        if (state.turnedAway && clock.getAsLong() - state.retryAt < PATIENCE.toNanos()) {
+            return Optional.of("destination unavailable");
+        }
         long silence = clock.getAsLong() - state.progressAt;
         return unanswered > 0 && silence > PATIENCE.toNanos()
                 ? Optional.of("no ack for " + Duration.ofNanos(silence).toSeconds() + " s")
@@ -94,6 +100,8 @@ public final class ChannelStates implements RelayListener {
         state.progressAt = now;
         state.confirmedAt = now;
         state.everConfirmed = true;
+        state.lastSendFailed = false;
+        state.turnedAway = false;
         state.unanswered.decrementAndGet();
     }
 
@@ -104,7 +112,19 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void failed(OutboxEvent event, Throwable cause) {
-        states.get(event.channel()).unanswered.decrementAndGet();
+        State state = states.get(event.channel());
+        state.lastSendFailed = true;
+        state.unanswered.decrementAndGet();
+    }
+
+    /** A failure that costs no attempt is the destination's. It counts until the retry, or until any event is acked. */
+    @Override
+    public void postponed(OutboxEvent event, int attempts, Duration delay) {
+        State state = states.get(event.channel());
+        if (attempts == 0 && state.lastSendFailed) {
+            state.retryAt = clock.getAsLong() + delay.toNanos();
+            state.turnedAway = true;
+        }
     }
 
     @Override
