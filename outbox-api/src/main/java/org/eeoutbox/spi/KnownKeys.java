@@ -33,6 +33,7 @@ public final class KnownKeys {
                     + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE))");
 
     private static final List<String> KEYS = List.of(
+            "outbox.aggregate.retention",
             "outbox.attempts.max",
             "outbox.attempts.max-delay",
             "outbox.attempts.min-delay",
