@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.AggregateKey;
-import org.eeoutbox.operations.EventDetails.Block;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.ShardId;
 
@@ -15,11 +14,11 @@ final class AggregateActions {
     private AggregateActions() {}
 
     static Decision release(Session session, AggregateKey aggregate) throws SQLException {
-        Optional<Block> block = Blocks.lock(session, aggregate).filter(Block::held);
+        Optional<UUID> block = Blocks.lock(session, aggregate);
         if (block.isEmpty()) {
             return standsAtNothing(aggregate);
         }
-        UUID id = block.get().eventId();
+        UUID id = block.get();
         Optional<Row> row = Finder.live(session.sql(), id);
         if (row.isEmpty() || row.get().info().state() == EventState.PENDING) {
             return notDone(
@@ -39,11 +38,11 @@ final class AggregateActions {
     }
 
     static Decision skip(Session session, AggregateKey aggregate, UUID event) throws SQLException {
-        Optional<Block> block = Blocks.lock(session, aggregate).filter(Block::held);
+        Optional<UUID> block = Blocks.lock(session, aggregate);
         if (block.isEmpty()) {
             return standsAtNothing(aggregate);
         }
-        UUID id = block.get().eventId();
+        UUID id = block.get();
         if (!id.equals(event)) {
             return notDone(
                     aggregate,
@@ -51,7 +50,7 @@ final class AggregateActions {
                     "The aggregate " + aggregate + " is blocked by event " + id + ", not by " + event + ".");
         }
         ShardId shard = Blocks.shard(session.sql(), aggregate).orElseThrow();
-        int freed = session.transitions(shard).skip(aggregate, id);
+        String freed = session.transitions(shard).skip(aggregate, id).describe();
         return done(aggregate, id, "Event " + id + " was skipped and is quarantined; events unblocked: " + freed + ".");
     }
 

@@ -38,19 +38,24 @@ final class Blocks {
     }
 
     static boolean isHeldAt(Sql sql, AggregateKey aggregate, UUID eventId) throws SQLException {
-        return of(sql, aggregate)
-                .filter(block -> block.held() && block.eventId().equals(eventId))
-                .isPresent();
+        return heldAt(sql, aggregate).equals(Optional.of(eventId));
     }
 
-    /** Locks the shard of an aggregate that has a row here, and reads that row again. */
-    static Optional<Block> lock(Session session, AggregateKey aggregate) throws SQLException {
+    /** The event that blocks an aggregate. Unlike {@link #of}, it does not count the successors. */
+    static Optional<UUID> heldAt(Sql sql, AggregateKey aggregate) throws SQLException {
+        String query = "SELECT event_id FROM outbox_blocked" + AGGREGATE + " AND held = TRUE";
+        return sql.first(
+                row -> sql.syntax().uuid(row, 1), query, aggregate.channel(), aggregate.type(), aggregate.id());
+    }
+
+    /** Locks the shard of an aggregate that has a row here, and returns the event that blocks it. */
+    static Optional<UUID> lock(Session session, AggregateKey aggregate) throws SQLException {
         Optional<ShardId> shard = shard(session.sql(), aggregate);
         if (shard.isEmpty()) {
             return Optional.empty();
         }
         session.lock(shard.get());
-        return of(session.sql(), aggregate);
+        return heldAt(session.sql(), aggregate);
     }
 
     static Optional<ShardId> shard(Sql sql, AggregateKey aggregate) throws SQLException {

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Transitions;
+import org.eeoutbox.jpa.store.Transitions.Unblocked;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventInfo;
@@ -48,7 +49,10 @@ final class EventActions {
     /** Also what the relay may try for ever. An event that its aggregate stands at is to be skipped first. */
     static Decision discard(Session session, UUID id) throws SQLException {
         Optional<Row> row = withdrawn(session, id, Optional.empty());
-        if (row.isEmpty() || !isGivenUp(row.get()) && !waitsAlone(row.get().info())) {
+        if (row.isEmpty()
+                || !isGivenUp(row.get())
+                        && !waitsAlone(row.get().info())
+                        && !isResuming(row.get().info())) {
             return notQuarantined(session, id, row);
         }
         return discard(session, row.get());
@@ -75,7 +79,7 @@ final class EventActions {
         boolean heldAt = event.sequence().isPresent() && Blocks.isHeldAt(session.sql(), event.aggregate(), id);
         Transitions transitions = session.transitions(row.shardId());
         transitions.discard(id, event.state());
-        int freed = heldAt ? transitions.skip(event.aggregate(), id) : 0;
+        Unblocked freed = heldAt ? transitions.skip(event.aggregate(), id) : Unblocked.NONE;
         return done(
                 row,
                 "Event " + id + " of type " + event.type()
@@ -83,7 +87,7 @@ final class EventActions {
                                 ? " with sequence " + event.sequence().getAsLong()
                                 : "")
                         + " is deleted and will not be sent"
-                        + (freed > 0 ? "; events unblocked: " + freed + "." : "."));
+                        + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : "."));
     }
 
     static Decision repair(Session session, UUID id, Repair repair) throws SQLException {
@@ -144,8 +148,16 @@ final class EventActions {
                 .isPresent();
     }
 
+    /** It has not failed, so it is treated like the first pending event of an aggregate. */
+    private static boolean isResuming(EventInfo event) {
+        return event.waiting()
+                .filter(waiting -> Waiting.RESUMING.equals(waiting.reason()))
+                .isPresent();
+    }
+
     private static boolean isRepairable(EventInfo event) {
         return event.state() == EventState.QUARANTINED
+                || isResuming(event)
                 || event.waiting()
                         .filter(waiting -> Waiting.RETRY.equals(waiting.reason()))
                         .isPresent();

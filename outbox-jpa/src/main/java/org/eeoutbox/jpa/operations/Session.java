@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -11,14 +13,18 @@ import org.jspecify.annotations.NullMarked;
 
 /** One transaction of an operator: its statements, locks and state transitions. */
 @NullMarked
-record Session(Sql sql, Dialect dialect) {
+record Session(Sql sql, Dialect dialect, Map<ShardId, Transitions> shards) {
 
     /** Longer than a relay may hold a shard. */
     private static final int LOCK_TIMEOUT_SECONDS = 30;
 
-    /** The caller holds the shard's lock. */
+    Session(Sql sql, Dialect dialect) {
+        this(sql, dialect, new HashMap<>());
+    }
+
+    /** The caller holds the shard's lock. One instance per shard, because it limits the rows that a transaction moves. */
     Transitions transitions(ShardId shard) {
-        return new Transitions(sql, dialect, shard);
+        return shards.computeIfAbsent(shard, key -> new Transitions(sql, dialect, key));
     }
 
     /** Keeps relays and other operators away from a shard until the transaction ends. */

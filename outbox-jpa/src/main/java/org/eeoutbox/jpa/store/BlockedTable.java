@@ -1,9 +1,11 @@
 package org.eeoutbox.jpa.store;
 
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -49,11 +51,32 @@ final class BlockedTable {
         if (exists(key, " AND held = " + held + " AND event_id = ?", id)) {
             return;
         }
+        replace(
+                key,
+                id,
+                new Block(held, sequence(row), row.event().previousSequence().orElseThrow()));
+    }
+
+    void replace(BlockedAggregates.Key key, UUID id, Block block) throws SQLException {
         sql.update("DELETE FROM outbox_blocked" + AGGREGATE, shard.channel(), key.type(), key.id());
         String insert = "INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
                 + " previous_sequence, held, since) VALUES (?, ?, ?, ?, ?, ?, ?, ?, CURRENT_TIMESTAMP)";
-        long previous = row.event().previousSequence().orElseThrow();
-        change(insert, shard.channel(), key.type(), key.id(), shard.shard(), id, sequence(row), previous, held);
+        change(
+                insert,
+                shard.channel(),
+                key.type(),
+                key.id(),
+                shard.shard(),
+                id,
+                block.sequence(),
+                block.previousSequence(),
+                block.held());
+    }
+
+    Optional<Block> find(BlockedAggregates.Key key) throws SQLException {
+        String query = "SELECT held, sequence, previous_sequence FROM outbox_blocked" + AGGREGATE;
+        Sql.Mapper<Block> mapper = row -> new Block(row.getBoolean(1), row.getLong(2), row.getLong(3));
+        return sql.first(mapper, query, shard.channel(), key.type(), key.id());
     }
 
     /** The row stays until the next event has told its consumers which sequence came before. */

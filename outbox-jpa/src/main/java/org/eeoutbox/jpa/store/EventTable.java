@@ -56,6 +56,19 @@ public final class EventTable {
             return reason != null;
         }
 
+        boolean isParked() {
+            return Waiting.BLOCKED.equals(reason);
+        }
+
+        boolean isResuming() {
+            return Waiting.RESUMING.equals(reason);
+        }
+
+        /** The same event after a move; without a reason, to outbox_event. */
+        Row withReason(String other) {
+            return new Row(event, aggregate, attempts, fault, other, availableAt, block);
+        }
+
         @Override
         public boolean isReplay() {
             return Waiting.REPLAY.equals(reason);

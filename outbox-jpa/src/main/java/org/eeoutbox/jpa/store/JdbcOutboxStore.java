@@ -230,7 +230,13 @@ public final class JdbcOutboxStore implements OutboxStore {
             long mostBytes = limits.bytes() / 2;
             Sql.Mapper<Row> mapper = row -> EventTable.read(sql.syntax(), row, shard, BlockedAggregates.NONE);
             reader().due(sql, shard, most, mostBytes, mapper).forEach(this::add);
-            more = rows.size() == most || bytes >= mostBytes;
+            List<Row> resuming = rows.stream().filter(Row::isResuming).toList();
+            ParkedEvents queues = new ParkedEvents(sql, schema.dialect(), shard);
+            for (int i = 0; i < resuming.size() && rows.size() < most && bytes < mostBytes; i++) {
+                int share = Math.max(1, (most - rows.size()) / (resuming.size() - i));
+                queues.successors(resuming.get(i), share, mostBytes - bytes).forEach(this::add);
+            }
+            more = rows.size() == most || bytes >= mostBytes || !resuming.isEmpty();
         }
 
         /** A statement of its own, after the lock: its snapshot must see what the shard's last holder has removed. */

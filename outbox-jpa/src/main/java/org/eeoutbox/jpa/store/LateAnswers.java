@@ -1,9 +1,5 @@
 package org.eeoutbox.jpa.store;
 
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.partitioningBy;
-import static java.util.stream.Collectors.toList;
-
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -13,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -44,29 +41,58 @@ final class LateAnswers {
     private final Set<UUID> pending = new HashSet<>();
 
     LateAnswers(Sql sql, Dialect dialect, ShardId shard, Outcome outcome) throws SQLException {
-        Map<Boolean, List<OutboxEvent>> events = Stream.concat(
-                        outcome.published().stream(), outcome.failed().stream().map(Failed::claimed))
-                .map(Row.class::cast)
-                .collect(partitioningBy(Row::isWaiting, mapping(Row::event, toList())));
-        if (!events.get(true).isEmpty()) {
-            Where where = dialect.byIds(sql, events.get(true));
+        List<OutboxEvent> wereWaiting = events(outcome, Row::isWaiting);
+        List<OutboxEvent> mayBePending = events(outcome, row -> !row.isWaiting() || row.isParked());
+        if (!wereWaiting.isEmpty()) {
+            Where where = dialect.byIds(sql, wereWaiting);
             Sql.Mapper<Row> mapper = row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
             sql.list(mapper, READ + where.text(), where.parameters())
                     .forEach(row -> waiting.put(row.event().id(), row));
         }
-        if (!events.get(false).isEmpty()) {
-            Where where = dialect.inShard(sql, shard, events.get(false));
+        if (!mayBePending.isEmpty()) {
+            Where where = dialect.inShard(sql, shard, mayBePending);
             String query = "SELECT id FROM outbox_event" + where.text();
             pending.addAll(sql.list(row -> dialect.uuid(row, 1), query, where.parameters()));
         }
     }
 
+    private static List<OutboxEvent> events(Outcome outcome, Predicate<Row> filter) {
+        return Stream.concat(
+                        outcome.published().stream(), outcome.failed().stream().map(Failed::claimed))
+                .map(Row.class::cast)
+                .filter(filter)
+                .map(Row::event)
+                .toList();
+    }
+
     /** The answers that are about what is there now. */
     Outcome valid(Outcome outcome) {
-        List<Claimed> published =
-                outcome.published().stream().filter(this::hasLeft).toList();
-        List<Failed> failed = outcome.failed().stream().filter(this::isLastTry).toList();
+        List<Claimed> published = outcome.published().stream()
+                .map(this::relocated)
+                .filter(this::hasLeft)
+                .toList();
+        List<Failed> failed = outcome.failed().stream()
+                .map(f -> new Failed(relocated(f.claimed()), f.counts(), f.kind(), f.error(), f.retryAfter(), f.hold()))
+                .filter(this::isLastTry)
+                .toList();
         return new Outcome(published, failed);
+    }
+
+    /** When its claim ended, an event sent from a long queue became the first of it, or returned to outbox_event. */
+    private Claimed relocated(Claimed claimed) {
+        Row then = (Row) claimed;
+        if (!then.isParked()) {
+            return then;
+        }
+        Row now = waiting.get(then.event().id());
+        if (now == null) {
+            return then.withReason(null);
+        }
+        if (now.isResuming() && isSameContent(then, now)) {
+            return now;
+        }
+        // Another relay may have tried it since. Then it blocks its aggregate, and an ack must unblock that.
+        return now.isParked() ? then : then.withReason(Waiting.RESUMING);
     }
 
     /** Whether the broker has what is to be sent, also if others have failed to send it since. */

@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
@@ -45,19 +47,36 @@ public final class Transitions {
     private static final int MAX_ERROR = 2_000;
     private static final int MAX_KIND = 100;
 
-    /** Any number of events may be parked, and one statement for all could exceed the driver's read timeout. */
-    private static final int UNPARK_BATCH = 1_000;
+    /**
+     * The events that were parked behind another.
+     *
+     * @param exact whether all were counted; a long queue is not read to its end
+     */
+    public record Unblocked(int count, boolean exact) {
+
+        public static final Unblocked NONE = new Unblocked(0, true);
+
+        /** The number, for a message. */
+        public String describe() {
+            return (exact ? "" : "at least ") + count;
+        }
+    }
 
     private final Sql sql;
     private final Dialect dialect;
     private final ShardId shard;
     private final BlockedTable blocked;
+    private final ParkedEvents queues;
+
+    /** They resume at the end of a settlement, when their acked and failed events have left the queue. */
+    private final Set<BlockedAggregates.Key> unblocked = new LinkedHashSet<>();
 
     public Transitions(Sql sql, Dialect dialect, ShardId shard) {
         this.sql = sql;
         this.dialect = dialect;
         this.shard = shard;
         this.blocked = new BlockedTable(sql, shard);
+        this.queues = new ParkedEvents(sql, dialect, shard);
     }
 
     /** Waits for the shard's lock; {@code false} if there is no such shard. */
@@ -89,6 +108,10 @@ public final class Transitions {
         for (Failed failed : outcome.failed()) {
             fail(failed);
         }
+        for (BlockedAggregates.Key key : unblocked) {
+            queues.resume(key, blocked);
+        }
+        unblocked.clear();
         return found;
     }
 
@@ -103,8 +126,8 @@ public final class Transitions {
                 blocked.forgetSkippedBefore(row);
             } else if (row.isWaiting()) {
                 waiting.add(row.event());
-                if (row.isOrdered() && blocked.unblock(row)) {
-                    unpark(row.aggregate());
+                if (row.isOrdered() && !row.isParked() && blocked.unblock(row)) {
+                    unblocked.add(row.aggregate());
                 }
             } else {
                 pending.add(row.event());
@@ -133,7 +156,7 @@ public final class Transitions {
             if (!held) {
                 // Its successors are published now. If a crash undid the skip, the event would follow them.
                 dialect.makeDurable(sql);
-                unpark(row.aggregate());
+                unblocked.add(row.aggregate());
             }
         }
     }
@@ -169,28 +192,6 @@ public final class Transitions {
         Object[] parameters = Stream.concat(Stream.of(values), Stream.of(id)).toArray();
         int copied = sql.update(insert + " FROM " + from + " e WHERE id = ?" + and, parameters);
         return copied + dialect.delete(sql, from, Where.of("id = ?", id)) > 0;
-    }
-
-    /** Parked events keep their positions, so they come before whatever was captured since. */
-    private int unpark(BlockedAggregates.Key key) throws SQLException {
-        String parked = "channel = ? AND aggregatetype = ? AND aggregateid = ? AND reason = '" + Waiting.BLOCKED
-                + "' AND position > ?";
-        String next = "SELECT position FROM outbox_waiting WHERE " + parked + " ORDER BY position"
-                + dialect.limit(UNPARK_BATCH);
-        String insert = "INSERT INTO outbox_event (" + ALL + ") SELECT " + ALL + " FROM outbox_waiting";
-        int freed = 0;
-        long from = 0;
-        while (true) {
-            List<Long> positions = sql.list(row -> row.getLong(1), next, shard.channel(), key.type(), key.id(), from);
-            if (positions.isEmpty()) {
-                return freed;
-            }
-            long to = positions.get(positions.size() - 1);
-            Where batch = Where.of(parked + " AND position <= ?", shard.channel(), key.type(), key.id(), from, to);
-            freed += sql.update(insert + batch.text(), batch.parameters());
-            dialect.deleteRange(sql, WAITING, "outbox_waiting_aggregate", batch);
-            from = to;
-        }
     }
 
     /**
@@ -238,12 +239,14 @@ public final class Transitions {
      *
      * @return how many events were parked behind it
      */
-    public int skip(AggregateKey aggregate, UUID id) throws SQLException {
+    public Unblocked skip(AggregateKey aggregate, UUID id) throws SQLException {
         String failure = ", attempts, COALESCE(error_kind, 'skipped'), COALESCE(error, ?)";
         quarantine(WAITING, id, ALL + failure, "An operator skipped it before it was tried.");
         BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);
-        return unpark(key);
+        // A queue that has just grown has stale statistics, and must still be read by its index.
+        dialect.prepareSettlement(sql, IDLE_TIMEOUT);
+        return queues.resume(key, blocked);
     }
 
     /**

@@ -9,6 +9,9 @@ public final class Waiting {
     /** It stands behind a failed event of its aggregate. */
     public static final String BLOCKED = "blocked";
 
+    /** It is the next of a long queue that is no longer blocked and is published in steps. */
+    public static final String RESUMING = "resuming";
+
     /** It was captured for a later time. */
     public static final String DELAYED = "delayed";
 

@@ -94,6 +94,17 @@ final class OutboxTables {
         return event;
     }
 
+    /** Parks the events of an aggregate from sequence 2 to {@code last}, by one statement. */
+    void blocked(String aggregateId, int last) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        for (int sequence = 2; sequence <= last; sequence++) {
+            rows.add("('orders', " + SHARD + ", " + ++position + ", " + id() + ", 'order', '" + aggregateId
+                    + "', 'order.placed', 1, " + sequence
+                    + ", 'text/plain', NULL, NULL, CURRENT_TIMESTAMP, 'blocked')");
+        }
+        execute("INSERT INTO outbox_waiting (" + COLUMNS + ", reason) VALUES " + String.join(",", rows));
+    }
+
     Event quarantined(Event event, String kind, String error) throws SQLException {
         return quarantined(event, kind, error, Instant.parse("2026-11-30T12:00:00Z"));
     }

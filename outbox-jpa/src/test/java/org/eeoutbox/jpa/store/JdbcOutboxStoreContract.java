@@ -425,7 +425,17 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         Claim claim = store.claim(SHARD, LIMITS).orElseThrow();
         claim.settle(Outcome.published(claim.events()));
 
-        assertThat(texts("SELECT sequence FROM outbox_event ORDER BY position")).isEqualTo(behind);
+        List<String> order = new ArrayList<>();
+        for (int step = 0; step < 2; step++) {
+            Claim next = store.claim(SHARD, new OutboxStore.Limits(1_200, LIMITS.bytes(), LIMITS.maxHold()))
+                    .orElseThrow();
+            next.events()
+                    .forEach(row ->
+                            order.add(Long.toString(row.event().sequence().orElseThrow())));
+            next.settle(Outcome.published(next.events()));
+        }
+        order.addAll(texts("SELECT sequence FROM outbox_event ORDER BY position"));
+        assertThat(order).isEqualTo(behind);
         assertThat(waiting()).isEmpty();
     }
 

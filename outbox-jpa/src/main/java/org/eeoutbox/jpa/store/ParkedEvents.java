@@ -1,0 +1,116 @@
+package org.eeoutbox.jpa.store;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.store.BlockedAggregates.Block;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.jpa.store.Transitions.Unblocked;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The events that wait behind a failed one of their aggregate, for one transaction that holds the shard's lock.
+ *
+ * <p>A short queue returns to outbox_event as a whole. A long one cannot return in parts, since new events would overtake
+ * the rest. It is published from outbox_waiting instead: its first event becomes due as {@link Waiting#RESUMING} and blocks
+ * the aggregate, and claims read the successors along with it. Between transactions that looks like an ordinary retry, so
+ * any relay can continue, including one of an older release.
+ */
+@NullMarked
+final class ParkedEvents {
+
+    /** What one transaction may return to outbox_event, for all aggregates of the shard together. */
+    private static final int MAX_ROWS = 1_000;
+
+    private static final long MAX_BYTES = 8L << 20;
+
+    private static final String PARKED =
+            "channel = ? AND aggregatetype = ? AND aggregateid = ? AND reason = '" + Waiting.BLOCKED + "'";
+
+    private record Parked(UUID id, long position, long sequence, long previousSequence, long bytes) {}
+
+    private final Sql sql;
+    private final Dialect dialect;
+    private final ShardId shard;
+    private int rowsLeft = MAX_ROWS;
+    private long bytesLeft = MAX_BYTES;
+
+    ParkedEvents(Sql sql, Dialect dialect, ShardId shard) {
+        this.sql = sql;
+        this.dialect = dialect;
+        this.shard = shard;
+    }
+
+    /** The events that directly follow a resuming one, in order, up to the one that reaches the byte limit. */
+    List<Row> successors(Row head, int rows, long bytes) throws SQLException {
+        long from = head.event().position();
+        long to = from;
+        long sum = 0;
+        for (Parked parked : after(head.aggregate(), from, rows)) {
+            if (sum < bytes) {
+                to = parked.position();
+                sum += parked.bytes();
+            }
+        }
+        if (to == from) {
+            return List.of();
+        }
+        Where range = range(head.aggregate(), from, to);
+        String query = "SELECT " + EventColumns.ALL + ", " + ClaimReader.Source.DUE.extra() + " FROM outbox_waiting"
+                + range.text() + " ORDER BY position";
+        return sql.list(row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE), query, range.parameters());
+    }
+
+    /** Lets an aggregate continue, unless another of its events has blocked it again. */
+    Unblocked resume(BlockedAggregates.Key key, BlockedTable blocked) throws SQLException {
+        Block block = blocked.find(key).orElse(null);
+        List<Parked> queue = block != null && block.held() ? List.of() : after(key, 0, rowsLeft + 1);
+        if (queue.isEmpty()) {
+            return Unblocked.NONE;
+        }
+        boolean all = queue.size() <= rowsLeft;
+        // Rows that were only read count too, or many long queues would add up.
+        rowsLeft = Math.max(0, rowsLeft - queue.size());
+        bytesLeft -= queue.stream().mapToLong(Parked::bytes).sum();
+        if (all && bytesLeft >= 0) {
+            unpark(range(key, 0, queue.get(queue.size() - 1).position()));
+        } else {
+            Parked head = queue.get(0);
+            long previous = block != null && block.isLeftOutBefore(OptionalLong.of(head.sequence()))
+                    ? block.previousSequence()
+                    : head.previousSequence();
+            String update = "UPDATE outbox_waiting SET reason = ?, available_at = CURRENT_TIMESTAMP,"
+                    + " previous_sequence = ? WHERE id = ?";
+            sql.update(update, Waiting.RESUMING, previous, head.id());
+            blocked.replace(key, head.id(), new Block(true, head.sequence(), previous));
+        }
+        return new Unblocked(queue.size(), all);
+    }
+
+    /** The events keep their positions, so they come before whatever was captured since. */
+    private void unpark(Where range) throws SQLException {
+        String insert = "INSERT INTO outbox_event (" + EventColumns.ALL + ") SELECT " + EventColumns.ALL;
+        sql.update(insert + " FROM outbox_waiting" + range.text(), range.parameters());
+        dialect.deleteRange(sql, "outbox_waiting", "outbox_waiting_aggregate", range);
+    }
+
+    private List<Parked> after(BlockedAggregates.Key key, long position, int rows) throws SQLException {
+        String query = "SELECT id, position, sequence, COALESCE(previous_sequence, sequence - 1), OCTET_LENGTH(payload)"
+                + " FROM outbox_waiting WHERE " + PARKED + " AND position > ? ORDER BY position LIMIT ?";
+        Sql.Mapper<Parked> mapper =
+                row -> new Parked(dialect.uuid(row, 1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5));
+        return sql.list(mapper, query, shard.channel(), key.type(), key.id(), position, rows);
+    }
+
+    private Where range(BlockedAggregates.Key key, long after, long last) {
+        String condition = PARKED + " AND position > ? AND position <= ?";
+        return Where.of(condition, shard.channel(), key.type(), key.id(), after, last);
+    }
+}

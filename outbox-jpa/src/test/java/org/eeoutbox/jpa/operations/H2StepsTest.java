@@ -1,0 +1,21 @@
+package org.eeoutbox.jpa.operations;
+
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.AutoClose;
+
+class H2StepsTest extends LongQueueContract {
+
+    @AutoClose("dispose")
+    private static final JdbcConnectionPool POOL = JdbcConnectionPool.create("jdbc:h2:mem:steps", "sa", "");
+
+    @Override
+    DataSource owner() {
+        return POOL;
+    }
+
+    @Override
+    DataSource as(String role) {
+        return POOL;
+    }
+}
