@@ -61,7 +61,7 @@ final class JsonReport implements Report {
                 .add("passedOver", passedOver));
     }
 
-    private static JsonObjectBuilder event(EventInfo event) {
+    static JsonObjectBuilder event(EventInfo event) {
         return Json.createObjectBuilder()
                 .add("id", event.id().toString())
                 .add("state", Names.of(event.state()))

@@ -5,15 +5,14 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
-import org.eeoutbox.operations.EventState;
 
 /** How values are written in every format. */
 final class Names {
 
     private Names() {}
 
-    static String of(EventState state) {
-        return state.name().toLowerCase(Locale.ROOT);
+    static String of(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
     }
 
     /** The bytes as text, if they are UTF-8. */

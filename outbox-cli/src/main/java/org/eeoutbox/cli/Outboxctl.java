@@ -26,6 +26,8 @@ import picocli.CommandLine.TypeConversionException;
         synopsisSubcommandLabel = "COMMAND",
         usageHelpAutoWidth = true,
         subcommands = {
+            StatusCommand.class,
+            DoctorCommand.class,
             FindCommand.class,
             ShowCommand.class,
             RepairCommand.class,

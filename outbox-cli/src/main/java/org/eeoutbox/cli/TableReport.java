@@ -66,7 +66,7 @@ final class TableReport implements Report {
         return waiting.reason() + waiting.until().map(time -> " until " + time).orElse("");
     }
 
-    private void table(List<List<String>> rows) {
+    void table(List<List<String>> rows) {
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {

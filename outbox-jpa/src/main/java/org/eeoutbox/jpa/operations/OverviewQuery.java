@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.Count;
@@ -33,7 +34,8 @@ record OverviewQuery(Sql sql, Instant now) {
 
     /** An aggregate that is catching up after a block keeps its row in outbox_blocked, but is healthy. */
     private static final String BLOCKED = "outbox_blocked b WHERE channel = ? AND held AND NOT EXISTS"
-            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason = 'resuming') ORDER BY shard";
+            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason = '" + Waiting.RESUMING
+            + "') ORDER BY shard";
 
     private record Registration(
             int shards, boolean external, @Nullable Instant pausedSince) {}

@@ -1,0 +1,90 @@
+package org.eeoutbox.cli;
+
+import jakarta.json.Json;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.Overview;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Prints the overview. */
+@NullMarked
+@Command(name = "status", description = "Show each channel's state and backlog.", usageHelpAutoWidth = true)
+final class StatusCommand extends BaseCommand {
+
+    @Mixin
+    private final DatabaseOptions database = new DatabaseOptions();
+
+    @Override
+    public Integer call() {
+        Overview overview = overview(database.dataSource(environment(), false), checkedNames());
+        if (isJson()) {
+            JsonArrayBuilder channels = Json.createArrayBuilder();
+            overview.channels().forEach(channel -> channels.add(json(channel)));
+            out().println(Json.createObjectBuilder()
+                    .add("at", overview.at().toString())
+                    .add("channels", channels)
+                    .build());
+        } else if (overview.channels().isEmpty()) {
+            out().println("No channels: no relay has started on these tables.");
+        } else {
+            List<List<String>> rows = new ArrayList<>();
+            rows.add(List.of("CHANNEL", "STATE", "PENDING", "WAITING", "QUARANTINED", "BLOCKED", "LAG", "REASON"));
+            overview.channels().forEach(channel -> rows.add(row(channel)));
+            new TableReport(out()).table(rows);
+        }
+        return 0;
+    }
+
+    static Overview overview(DataSource source, TableNames names) {
+        return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names))
+                .inspectAs("outboxctl")
+                .overview();
+    }
+
+    private static List<String> row(ChannelStatus channel) {
+        return Stream.of(
+                        channel.name(),
+                        Names.of(channel.state()),
+                        channel.pending(),
+                        channel.waiting(),
+                        channel.quarantined(),
+                        channel.blocked(),
+                        channel.lag().toSeconds() + " s",
+                        channel.reason())
+                .map(value -> Texts.cell(value.toString(), 200))
+                .toList();
+    }
+
+    private static JsonObjectBuilder json(ChannelStatus channel) {
+        return Json.createObjectBuilder()
+                .add("name", channel.name())
+                .add("state", Names.of(channel.state()))
+                .add("reason", channel.reason())
+                .add("pending", json(channel.pending()))
+                .add("waiting", json(channel.waiting()))
+                .add("quarantined", json(channel.quarantined()))
+                .add("blocked", json(channel.blocked()))
+                .add("lagSeconds", channel.lag().toSeconds())
+                .add(
+                        "oldest",
+                        channel.oldest()
+                                .<JsonValue>map(event -> JsonReport.event(event).build())
+                                .orElse(JsonValue.NULL));
+    }
+
+    private static JsonObjectBuilder json(Count count) {
+        return Json.createObjectBuilder().add("value", count.value()).add("capped", count.capped());
+    }
+}

@@ -1,0 +1,79 @@
+package org.eeoutbox.cli;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eeoutbox.jpa.dialect.Finding;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.Overview;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds events that no relay reads. */
+@NullMarked
+record UnreadCheck(Sql sql) {
+
+    /** Five times Kafka Connect's default interval between offset commits, which cleanup waits for. */
+    private static final Duration MAX_EXTERNAL_LAG = Duration.ofMinutes(5);
+
+    List<Finding> run(Overview overview) throws SQLException {
+        List<Finding> findings = new ArrayList<>();
+        overview.channels().forEach(channel -> state(channel).ifPresent(findings::add));
+        for (String table : List.of("outbox_event", "outbox_waiting")) {
+            findings.addAll(outsideShards(table));
+        }
+        findings.addAll(sql.list(
+                row -> Finding.warning(
+                        about(row.getString(1)) + "Events wait for a relay of a newer release.",
+                        "Upgrade the nodes that run the relay."),
+                "SELECT DISTINCT channel FROM outbox_waiting WHERE error_kind = 'newer-format'"));
+        return findings;
+    }
+
+    private static Optional<Finding> state(ChannelStatus channel) {
+        String problem = about(channel.name()) + channel.reason();
+        return switch (channel.state()) {
+            case UNSERVED ->
+                Optional.of(Finding.error(
+                        problem,
+                        "Configure the channel on a node that runs the relay, and list it in outbox.channels."));
+            case PAUSED -> Optional.of(Finding.warning(problem, "Once the cause is gone, run 'outboxctl resume'."));
+            case LAGGING ->
+                Optional.of(
+                        Finding.warning(
+                                problem,
+                                "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained."));
+            case DEGRADED ->
+                Optional.of(Finding.warning(
+                        problem,
+                        "List the events with 'outboxctl find', then repair, republish, skip or discard them."));
+            case EXTERNAL ->
+                channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
+                        ? Optional.of(
+                                Finding.warning(
+                                        problem + " Its oldest event is "
+                                                + channel.lag().toSeconds() + " s old.",
+                                        "Check that the connector runs, and the application too, which removes published events."))
+                        : Optional.empty();
+            case OK -> Optional.empty();
+        };
+    }
+
+    private List<Finding> outsideShards(String table) throws SQLException {
+        String events = "EXISTS (SELECT 1 FROM " + table + " e WHERE e.channel = c.channel AND e.shard ";
+        return sql.list(
+                row -> Finding.error(
+                        about(row.getString(1)) + sql.translation().apply(table) + " has events outside the channel's "
+                                + row.getInt(2) + " shards.",
+                        "Give all writers the same outbox.shards. Then set these rows' shard to that of their aggregate's other events, or to 0 if it has none."),
+                "SELECT channel, " + Publisher.SHARDS + " FROM outbox_channel c WHERE " + events + "< 0) OR " + events
+                        + ">= " + Publisher.SHARDS + ")");
+    }
+
+    private static String about(String channel) {
+        return "Channel '" + channel + "': ";
+    }
+}

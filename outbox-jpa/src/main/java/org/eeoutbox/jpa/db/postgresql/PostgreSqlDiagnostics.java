@@ -1,0 +1,138 @@
+package org.eeoutbox.jpa.db.postgresql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.eeoutbox.jpa.dialect.Diagnostics;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.Finding;
+import org.eeoutbox.jpa.jdbc.Names;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks a PostgreSQL server. */
+@NullMarked
+public final class PostgreSqlDiagnostics implements Diagnostics {
+
+    @Override
+    public boolean supports(Dialect dialect) {
+        return dialect instanceof PostgreSqlDialect;
+    }
+
+    @Override
+    public boolean isGranted(Sql sql, String privilege, String relation) throws SQLException {
+        String kind = relation.equals("outbox_position") ? "sequence" : "table";
+        return sql.exists("SELECT 1 WHERE has_" + kind + "_privilege('" + relation + "', ?)", privilege);
+    }
+
+    @Override
+    public boolean mayUpdate(Sql sql, String table, String column) throws SQLException {
+        return sql.exists("SELECT 1 WHERE has_column_privilege('" + table + "', ?, 'UPDATE')", column);
+    }
+
+    /** The upgrade leaves existing partitions without the indexes, since building them there would block relays. */
+    @Override
+    public List<Finding> indexes(Sql sql, Dialect dialect, Names names) throws SQLException {
+        List<Finding> findings = new ArrayList<>(Diagnostics.super.indexes(sql, dialect, names));
+        String query = """
+                SELECT CAST(p.inhrelid AS regclass) FROM pg_inherits p
+                WHERE p.inhparent = to_regclass('outbox_published') AND NOT EXISTS (SELECT 1 FROM pg_index i
+                  WHERE i.indrelid = p.inhrelid AND i.indisvalid
+                  AND pg_get_indexdef(i.indexrelid, 1, true) = split_part(?, ' ', 1))
+                ORDER BY 1""";
+        for (String key : List.of("id", "aggregateid text_pattern_ops, position")) {
+            List<String> partitions = sql.strings(query, key);
+            if (!partitions.isEmpty()) {
+                findings.add(Finding.warning(
+                        "Look-ups scan the history partitions that have no index on (" + key + ").",
+                        partitions.stream()
+                                .map(name -> "\nCREATE INDEX CONCURRENTLY ON " + name + " (" + key + ");")
+                                .collect(Collectors.joining(
+                                        "", "Dated partitions expire by themselves. Or run as their owner:", ""))));
+            }
+        }
+        return findings;
+    }
+
+    @Override
+    public List<Finding> durability(Sql sql) throws SQLException {
+        List<Finding> findings = new ArrayList<>(
+                sql.list(
+                        row -> Diagnostics.notDurable(
+                                row.getString(1) + " is off",
+                                "Set " + row.getString(1) + " = on. The current value comes from: " + row.getString(2)
+                                        + "."),
+                        "SELECT name, source FROM pg_settings WHERE name IN ('fsync', 'synchronous_commit') AND setting = 'off'"));
+        findings.addAll(sql.list(
+                row -> Diagnostics.notDurable(
+                        row.getString(1) + " is unlogged", "ALTER TABLE " + row.getString(1) + " SET LOGGED;"),
+                """
+                SELECT CAST(oid AS regclass) FROM pg_class WHERE relpersistence = 'u' AND oid IN (SELECT to_regclass(t)
+                FROM unnest(ARRAY['outbox_event', 'outbox_waiting', 'outbox_quarantine', 'outbox_blocked',
+                  'outbox_aggregate', 'outbox_inbox', 'outbox_inbox_sequence']) t)"""));
+        return findings;
+    }
+
+    @Override
+    public List<Finding> transactions(Sql sql, Duration age) throws SQLException {
+        List<Finding> findings = new ArrayList<>(sql.list(
+                row -> Diagnostics.longTransaction(
+                        row.getInt(1) + " (" + row.getString(2) + ")",
+                        row.getLong(3),
+                        "SELECT pg_terminate_backend(" + row.getInt(1) + ");"),
+                """
+                SELECT pid, usename, floor(extract(epoch FROM now() - xact_start)) FROM pg_stat_activity
+                WHERE datname = current_database() AND backend_type = 'client backend' AND pid <> pg_backend_pid()
+                AND extract(epoch FROM now() - xact_start) >= ? ORDER BY xact_start""",
+                age.toSeconds()));
+        findings.addAll(sql.list(
+                row -> Finding.warning(
+                        "The prepared transaction " + row.getString(1) + " is in doubt and keeps its locks.",
+                        "Start the server that prepared it, so that XA recovery ends it. If its log is lost, use COMMIT"
+                                + " PREPARED or ROLLBACK PREPARED to match the transaction's other resources."),
+                """
+                SELECT quote_literal(gid) FROM pg_prepared_xacts
+                WHERE database = current_database() AND extract(epoch FROM now() - prepared) >= ?""",
+                age.toSeconds()));
+        findings.addAll(sql.list(
+                row -> Finding.skipped(
+                        "Other users' transactions are hidden.",
+                        "GRANT pg_read_all_stats TO " + row.getString(1) + ";"),
+                "SELECT quote_ident(current_user) WHERE NOT pg_has_role('pg_read_all_stats', 'USAGE')"));
+        return findings;
+    }
+
+    /** Any slot of the server can fill its disk, whichever database it belongs to. */
+    @Override
+    public List<Finding> slots(Sql sql) throws SQLException {
+        List<Finding> findings = new ArrayList<>(sql.list(PostgreSqlDiagnostics::inactiveSlot, """
+                SELECT slot_name, wal_status = 'lost', pg_size_pretty(COALESCE(CASE WHEN pg_is_in_recovery()
+                  THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - restart_lsn, 0))
+                FROM pg_replication_slots WHERE NOT active ORDER BY 1"""));
+        if (sql.exists("SELECT 1 FROM outbox_channel WHERE " + Publisher.EXTERNAL.condition()
+                + " AND NOT EXISTS (SELECT 1 FROM pg_replication_slots WHERE database = current_database())")) {
+            findings.add(
+                    Finding.error(
+                            "An external reader should publish the events, but the database has no replication slot.",
+                            "Publish the remaining events with the built-in relay, then create the slot again (docs/debezium.md)."));
+        }
+        return findings;
+    }
+
+    private static Finding inactiveSlot(ResultSet row) throws SQLException {
+        String slot = "The replication slot '" + row.getString(1) + "'";
+        String drop = "SELECT pg_drop_replication_slot('" + row.getString(1) + "');";
+        return row.getBoolean(2)
+                ? Finding.error(
+                        slot + " is lost: WAL that it needs was removed.",
+                        "If an external reader used it, publish with the built-in relay first (docs/debezium.md). Then: "
+                                + drop)
+                : Finding.warning(
+                        slot + " has no reader and retains " + row.getString(3) + " of WAL.",
+                        "Start its reader. If that is gone for good: " + drop);
+    }
+}
