@@ -55,7 +55,7 @@ public interface Inbox {
      * @param <E> what the work may throw
      * @return what became of it
      * @throws E if the work throws it
-     * @throws OutboxOrderException if the event comes out of its order and the consumer's policy is {@code reject}
+     * @throws OutboxOrderException if the event comes out of its order and the consumer's policy rejects it
      * @throws OutboxMessageException if a name or an id is blank or too long
      * @throws OutboxTransactionRequiredException if the active transaction can only roll back
      * @throws OutboxStoreException if the tables do not answer

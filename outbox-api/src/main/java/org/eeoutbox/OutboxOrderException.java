@@ -1,7 +1,7 @@
 package org.eeoutbox;
 
 /**
- * An event came to a consumer out of its aggregate's order, and {@code outbox.inbox.<consumer>.order} is {@code reject}.
+ * An event came to a consumer out of its aggregate's order, and {@code outbox.inbox.<consumer>.order} rejects it.
  * The effect did not happen and nothing was stored; the message is rejected, and the connector's failure strategy says
  * what follows.
  */

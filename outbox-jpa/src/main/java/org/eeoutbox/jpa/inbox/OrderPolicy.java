@@ -10,6 +10,8 @@ enum OrderPolicy {
     WARN,
     /** It is rejected. */
     REJECT,
+    /** It is rejected if it is late. Gaps are expected, as on a compacted topic. */
+    REJECT_LATE,
     /** Nobody looks. */
     IGNORE;
 
@@ -20,6 +22,18 @@ enum OrderPolicy {
      */
     static OrderPolicy of(Config config, String consumer) {
         String key = "outbox.inbox." + consumer + ".order";
-        return new ConfigReader(config).choice(key, WARN, "'warn', 'reject' or 'ignore'");
+        ConfigReader reader = new ConfigReader(config);
+        return reader.text(key).filter("reject-late"::equalsIgnoreCase).isPresent()
+                ? REJECT_LATE
+                : reader.choice(key, WARN, "'warn', 'reject', 'reject-late' or 'ignore'");
+    }
+
+    boolean rejects(Arrival arrival) {
+        return this == REJECT ? arrival.isOutOfOrder() : this == REJECT_LATE && arrival == Arrival.INVERSION;
+    }
+
+    /** Whether an arrival is normal under this policy, so that it is counted but not logged. */
+    boolean expects(Arrival arrival) {
+        return this == REJECT_LATE && arrival == Arrival.GAP;
     }
 }

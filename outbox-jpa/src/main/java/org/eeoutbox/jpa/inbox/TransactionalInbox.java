@@ -83,15 +83,23 @@ public class TransactionalInbox implements Inbox {
         Position position = event.position().get();
         ownTransaction.call(() -> {
             if (Arrival.ofNew(position, table(consumer).advance(position, position.sequence())) == Arrival.GAP) {
-                deliveries.arrived(event, consumer, Arrival.GAP);
+                report(event, consumer, Arrival.GAP);
                 enforceOrder(event, consumer, Arrival.GAP);
             }
             return null;
         });
     }
 
+    private void report(ReceivedEvent event, String consumer, Arrival arrival) {
+        if (settings.order(consumer).expects(arrival)) {
+            deliveries.add(consumer, Kind.GAP);
+        } else {
+            deliveries.arrived(event, consumer, arrival);
+        }
+    }
+
     private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival) {
-        if (arrival.isOutOfOrder() && settings.order(consumer) == OrderPolicy.REJECT) {
+        if (settings.order(consumer).rejects(arrival)) {
             deliveries.add(consumer, Kind.REJECTED);
             throw new OutboxOrderException(deliveries.rejection(event, consumer, arrival));
         }
@@ -137,7 +145,7 @@ public class TransactionalInbox implements Inbox {
     private <E extends Exception> Outcome inTransaction(Delivery<E> delivery) throws E {
         try {
             Arrival arrival = receive(delivery);
-            deliveries.arrived(delivery.event(), delivery.consumer(), arrival);
+            report(delivery.event(), delivery.consumer(), arrival);
             if (arrival.isDuplicate()) {
                 return Outcome.DUPLICATE;
             }
