@@ -24,4 +24,11 @@
     </preConditions>
     <sqlFile path="${outbox.ddl}/v2.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
+
+  <changeSet id="outbox-3" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 3</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v3.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
 </databaseChangeLog>

@@ -13,7 +13,8 @@ import java.util.UUID;
  * @param message what is published; its channel is always set
  * @param sequence the place in the aggregate's own gapless count within the channel, from 1; empty for an unordered
  *     event
- * @param previousSequence the sequence that the channel published before this one, 0 if none; empty for an unordered
+ * @param previousSequence the sequence that the channel published before this one, 0 if none or if the
+ *     sequence has restarted; empty for an unordered
  *     event. Usually {@code sequence - 1}
  * @param occurredAt when it was fired, by the clock of the node that fired it
  * @param shard the part of the channel that the aggregate belongs to, from 0

@@ -156,4 +156,20 @@ public interface OutboxOperations {
      * @return not done if it is not paused, or unknown
      */
     Outcome resume(String channel, Intent intent);
+
+    /**
+     * Makes every aggregate continue above all sequences issued so far, including those lost in a restore or an
+     * asynchronous failover. Call it before the application writes again: stored events keep their sequences.
+     *
+     * <p>The next sequence is the database's time in microseconds since 1970, with 0 as its predecessor, so consumers see
+     * no gap. Takes one short transaction for all channels. Safe to repeat, but cannot be undone.
+     *
+     * @param intent the reason, and whether this is a dry run
+     * @return done, with the next sequence in its explanation
+     * @throws org.eeoutbox.OutboxConfigurationException if the schema is older than version 3
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default Outcome restartSequences(Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot restart sequences.");
+    }
 }

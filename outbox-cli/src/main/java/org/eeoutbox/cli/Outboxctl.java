@@ -38,6 +38,7 @@ import picocli.CommandLine.TypeConversionException;
             ReplayCommand.class,
             PauseCommand.class,
             ResumeCommand.class,
+            RestartSequencesCommand.class,
             SchemaCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -13,7 +13,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RolesScript {
 
-    private static final List<String> ROLES = List.of("outbox_application", "outbox_relay", "outbox_operator");
+    private static final List<String> ROLES =
+            List.of("outbox_application", "outbox_relay", "outbox_operator", "outbox_eraser");
     private static final Pattern NAME = Pattern.compile("\\boutbox_\\w+");
 
     private RolesScript() {}

@@ -13,14 +13,18 @@ import org.jspecify.annotations.NullMarked;
 /**
  * How a database's tables compare with this release.
  *
- * @param problem why an application would reject the tables
+ * @param problem why an application would reject the tables, or lack features on them
  */
 @NullMarked
 record SchemaStatus(String database, int version, int latest, Optional<String> problem) {
 
     /** Runs the application's own startup check, after the pending scripts if {@code migrate} is set. */
     static SchemaStatus check(Connection connection, Scripts scripts, boolean migrate) throws SQLException {
-        Optional<String> problem = new Migrations(connection, scripts.dialect(), scripts.names()).check(migrate, ".");
+        Migrations migrations = new Migrations(connection, scripts.dialect(), scripts.names());
+        Optional<String> problem = migrations.check(migrate, ".");
+        if (problem.isEmpty()) {
+            problem = migrations.pending();
+        }
         return new SchemaStatus(scripts.dialect().name(), scripts.installed(connection), scripts.latest(), problem);
     }
 

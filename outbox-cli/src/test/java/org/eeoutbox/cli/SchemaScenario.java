@@ -47,7 +47,14 @@ record SchemaScenario(DatabaseServer server) {
         execute("CREATE SCHEMA " + quoted("My shop"));
         execute(ok("My shop", "schema", "print", "--to-version=1").out());
         assertThat(run(admin(), "My shop", "schema", "status").exitCode()).isEqualTo(1);
-        execute(ok("My shop", "schema", "print", "--from-version=1").out());
+        execute(ok("My shop", "schema", "print", "--from-version=1", "--to-version=2")
+                .out());
+        ok("My shop", "find");
+        assertThat(run(admin(), "My shop", "schema", "status").out()).contains("some features need 3");
+        assertThat(run(admin(), "My shop", "restart-sequences", "--reason=restore", "--yes")
+                        .err())
+                .contains("outboxctl schema migrate");
+        execute(ok("My shop", "schema", "print", "--from-version=2").out());
         assertThat(ok("My shop", "schema", "status").out()).contains("up to date");
     }
 
@@ -65,6 +72,11 @@ record SchemaScenario(DatabaseServer server) {
         }
         Answer found = run("olga:p%40ss%2Fw+rd%25", "My shop", "find");
         assertThat(found.out()).as(found.err()).contains("No quarantined events");
+        assertThat(run(admin(), "My shop", "restart-sequences", "--reason=restore")
+                        .err())
+                .contains("--yes");
+        Answer restarted = run("olga:p%40ss%2Fw+rd%25", "My shop", "restart-sequences", "--reason=restore", "--yes");
+        assertThat(restarted.out()).as(restarted.err()).contains("continues at sequence");
         Answer denied = run("olga:p%40ss%2Fw+rd%25", "Other", "schema", "migrate");
         assertThat(denied.exitCode()).isEqualTo(3);
         assertThat(denied.err()).contains("owns the schema").doesNotContain("w+rd");

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.capture;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
@@ -46,9 +47,19 @@ record CaptureConfig(
                 new RetentionPeriods(
                         reader.duration("outbox.retention", Duration.ofDays(1)),
                         reader.duration("outbox.audit.retention", Duration.ofDays(365)),
-                        reader.duration("outbox.inbox.retention", Duration.ofDays(14))),
+                        reader.duration("outbox.inbox.retention", Duration.ofDays(14)),
+                        counterRetention(reader)),
                 tables(config),
                 reader.choice("outbox.capture", EntityCapture.Mode.ENTITY, "'entity' or 'sql'"));
+    }
+
+    /** The period must outlast every transaction. */
+    private static Optional<Duration> counterRetention(ConfigReader reader) {
+        String key = RetentionPeriods.COUNTERS_KEY;
+        Duration longest = Duration.ofDays(36_500);
+        return reader.text(key).isEmpty() || reader.isOff(key)
+                ? Optional.empty()
+                : Optional.of(reader.duration(key, longest, Duration.ofHours(1), longest));
     }
 
     private static TableNames tables(Config config) {

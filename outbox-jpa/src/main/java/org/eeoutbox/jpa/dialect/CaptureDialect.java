@@ -32,7 +32,8 @@ public interface CaptureDialect {
     }
 
     /**
-     * Adds to counters, creating the missing ones. Locks them in the given order until the transaction ends.
+     * Adds to counters, creating the missing ones, above their {@link org.eeoutbox.jpa.schema.SequenceFloor}. Locks them
+     * in the given order until the transaction ends.
      *
      * @return the new values, in any order
      */

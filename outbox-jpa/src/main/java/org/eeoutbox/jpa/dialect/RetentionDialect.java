@@ -9,6 +9,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.Mutex;
 
 /** How one database removes rows that are no longer needed. */
@@ -58,5 +59,10 @@ public interface RetentionDialect {
     default Optional<ReaderProgress> readerProgress(
             Runner runner, String slot, String publication, boolean history, LongSupplier nanoClock) {
         return Optional.empty();
+    }
+
+    /** The rows of outbox_aggregate after a key, in a form that the database reads as a range of the primary key. */
+    default Where countersAfter(String channel, String type, String id) {
+        return Where.of("(channel, aggregatetype, aggregateid) > (?, ?, ?)", channel, type, id);
     }
 }

@@ -109,4 +109,9 @@ public class GuardedOperations implements OutboxOperations {
     public Outcome resume(String channel, Intent intent) {
         return asCaller().resume(channel, intent);
     }
+
+    @Override
+    public Outcome restartSequences(Intent intent) {
+        return asCaller().restartSequences(intent);
+    }
 }

@@ -157,4 +157,9 @@ final class JdbcOperations implements OutboxOperations {
                 ? "The channel '" + channel + "' is " + state + "; nothing changed."
                 : "Unknown channel '" + channel + "'. Known channels: " + channels + ".";
     }
+
+    @Override
+    public Outcome restartSequences(Intent intent) {
+        return new SequenceRestart(transactions, audit).run(intent);
+    }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -23,7 +24,7 @@ import org.eeoutbox.spi.PublishedArchive.Published;
 
 /**
  * Removes rows that are past their retention: on PostgreSQL the history by dropping partitions, everything else in
- * small batches. It touches outbox_published, outbox_audit and the inbox's tables alone, so no unpublished event is ever
+ * small batches. It deletes only history, audit, inbox and idle counters, so no unpublished event is ever
  * within its reach. Every transaction first takes one row lock, so that one node at a time works; a pool of one
  * connection is enough. Safe for use by several threads.
  */
@@ -48,6 +49,7 @@ public final class Retention implements Housekeeping {
     private final RetentionPeriods periods;
     private final Iterable<PublishedArchive> archives;
     private final LongSupplier nanoClock;
+    private final Optional<CounterExpiry> counters;
     private RetentionDialect.HistoryTables history;
 
     /**
@@ -70,6 +72,7 @@ public final class Retention implements Housekeeping {
         this.periods = periods;
         this.archives = archives;
         this.nanoClock = nanoClock;
+        this.counters = periods.counters().map(period -> new CounterExpiry(schema, period, nanoClock));
     }
 
     @Override
@@ -79,6 +82,7 @@ public final class Retention implements Housekeeping {
         attempt(failures, () -> clean("outbox_inbox", "processed_at", periods.inbox()));
         attempt(failures, this::forgetSequences);
         attempt(failures, this::cleanHistory);
+        counters.ifPresent(expiry -> attempt(failures, () -> inBatches(expiry::step)));
         if (!failures.isEmpty()) {
             SQLException first = failures.get(0);
             throw new OutboxStoreException(

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.retention;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * How long rows are kept that nobody waits for.
@@ -8,5 +9,14 @@ import java.time.Duration;
  * @param published of outbox_published; zero if there is no history
  * @param audit of outbox_audit
  * @param inbox of outbox_inbox, and of outbox_inbox_sequence for aggregates without new events
+ * @param counters of idle rows of outbox_aggregate; empty to keep them forever
  */
-public record RetentionPeriods(Duration published, Duration audit, Duration inbox) {}
+public record RetentionPeriods(Duration published, Duration audit, Duration inbox, Optional<Duration> counters) {
+
+    public static final String COUNTERS_KEY = "outbox.aggregate.retention";
+
+    /** Keeps counters forever. */
+    public RetentionPeriods(Duration published, Duration audit, Duration inbox) {
+        this(published, audit, inbox, Optional.empty());
+    }
+}

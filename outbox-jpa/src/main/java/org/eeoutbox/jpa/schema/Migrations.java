@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 
 /** Compares the tables with the schema version of this release, and runs the DDL scripts. */
 public record Migrations(Connection connection, SchemaDialect dialect, Names names) {
@@ -29,11 +30,17 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
                     "outbox_published",
                     "outbox_audit",
                     "outbox_inbox"),
-            List.of("outbox_inbox_sequence"));
+            List.of("outbox_inbox_sequence"),
+            List.of());
 
     private static final int VERSION = VERSIONS.size();
 
+    /** Later versions are needed only by the features that {@link #require} them. */
+    private static final int REQUIRED = 2;
+
     private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
+    private static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
+            + " the roles, the SQL from 'outboxctl schema print --roles'.";
     private static final String REPAIR = "run 'outboxctl schema migrate' as the owner of the schema. If the provider"
             + " drops tables at every start, set outbox.schema=create instead.";
 
@@ -62,7 +69,48 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             version = VERSION;
         }
         Optional<String> incomplete = incomplete(Math.min(version, VERSION));
-        return incomplete.isPresent() || version >= VERSION ? incomplete : Optional.of(outdated(version, alternatives));
+        return incomplete.isPresent() || version >= REQUIRED
+                ? incomplete
+                : Optional.of(outdated(version, alternatives));
+    }
+
+    /** How to reach the latest version, which {@link #check} does not insist on; empty if it is installed. */
+    public Optional<String> pending() throws SQLException {
+        int version = new Scripts(dialect, names).installed(connection);
+        return version >= VERSION
+                ? Optional.empty()
+                : Optional.of("The outbox tables have schema version " + version + "; some features need " + VERSION
+                        + ". " + MIGRATE);
+    }
+
+    /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature, whose name begins the message. */
+    public static void require(Sql sql, int version, String feature) throws SQLException {
+        if (!sql.exists("SELECT 1 FROM outbox_schema WHERE version = ?", version)) {
+            throw new OutboxConfigurationException(feature + " needs schema version " + version + ". " + MIGRATE);
+        }
+    }
+
+    /**
+     * Like {@link #check} with {@code create}, but tables that already fit never fail the start: the application may not
+     * own them. They are not upgraded inside a transaction, which a failure would abort.
+     */
+    public Optional<String> createAtStartup(String alternatives) throws SQLException {
+        if (check(false, alternatives).isPresent()) {
+            return check(true, alternatives);
+        }
+        String cause = " inside a transaction.";
+        try {
+            if (connection.getAutoCommit()) {
+                return check(true, alternatives);
+            }
+        } catch (SQLException e) {
+            cause = SqlErrors.describe(e);
+        }
+        Optional<String> pending = pending();
+        if (pending.isPresent()) {
+            LOG.log(System.Logger.Level.WARNING, "OUTBOX-150 Cannot upgrade the schema" + cause + " " + pending.get());
+        }
+        return Optional.empty();
     }
 
     /**
@@ -123,7 +171,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     private String outdated(int version, String alternatives) {
         String found = version == 0
                 ? lacks(VERSIONS.get(0))
-                : "The outbox tables have schema version " + version + "; this release needs " + VERSION;
+                : "The outbox tables have schema version " + version + "; this release needs " + REQUIRED;
         return found + ". Run " + scripts(version + 1, VERSION)
                 + " as the owner of the schema ('outboxctl schema migrate' does that)"
                 + (version == 0 ? alternatives : "; nodes of older releases keep working with it.");

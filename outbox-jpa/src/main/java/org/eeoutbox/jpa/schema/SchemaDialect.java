@@ -41,4 +41,9 @@ public interface SchemaDialect extends Syntax {
     default String definition(Names names, String sql) {
         return names.in(sql);
     }
+
+    /** An expression for a time column in whole seconds since 1970. */
+    default String epochSeconds(String column) {
+        return "CAST(EXTRACT(EPOCH FROM " + column + ") AS bigint)";
+    }
 }

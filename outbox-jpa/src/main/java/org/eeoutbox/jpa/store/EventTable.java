@@ -10,6 +10,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -94,7 +95,7 @@ public final class EventTable {
                 ? OptionalLong.of(block.previousSequence())
                 : optionalLong(row, "previous_sequence");
         if (previous.isEmpty() && sequence.isPresent()) {
-            previous = OptionalLong.of(sequence.getAsLong() - 1);
+            previous = OptionalLong.of(SequenceFloor.predecessor(sequence.getAsLong()));
         }
         Optional<RowFault> fault = Optional.empty();
         OutboxMessage message;

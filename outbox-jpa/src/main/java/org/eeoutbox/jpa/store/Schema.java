@@ -121,7 +121,9 @@ public final class Schema {
             if (generation.isPresent()) {
                 migrations.undoGeneration();
             }
-            Optional<String> problem = migrations.check(mode == Mode.CREATE, otherwise());
+            Optional<String> problem = mode == Mode.CREATE
+                    ? migrations.createAtStartup(otherwise())
+                    : migrations.check(false, otherwise());
             if (problem.isPresent()) {
                 throw mode == Mode.AWAIT
                         ? new OutboxStoreException(problem.get())
@@ -181,6 +183,16 @@ public final class Schema {
         dialect();
         try (Connection connection = another.getConnection()) {
             origin.requireSame(connection);
+        } catch (SQLException e) {
+            throw unreachable(e);
+        }
+    }
+
+    /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature. */
+    public void requireVersion(int version, String feature) {
+        SqlContext tables = context();
+        try (Connection connection = dataSource.getConnection()) {
+            Migrations.require(tables.on(connection), version, feature);
         } catch (SQLException e) {
             throw unreachable(e);
         }

@@ -19,6 +19,8 @@ import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.Retention;
+import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.JdbcBacklog;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
@@ -125,6 +127,9 @@ public class StoreBeans {
                 reader.get().open();
             }
             ownRelaySource().ifPresent(schema::requireSame);
+            if (config.retention().counters().isPresent()) {
+                schema.requireVersion(SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
+            }
             schema.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
         } catch (OutboxStoreException e) {
             LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will retry.", e.getMessage());

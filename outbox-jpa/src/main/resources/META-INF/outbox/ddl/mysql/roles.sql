@@ -5,7 +5,7 @@
 --   SET DEFAULT ROLE ALL TO shop;
 -- SHOW VIEW gives no access to a table's rows. It lists the table in information_schema, for the check at startup.
 
-CREATE ROLE IF NOT EXISTS outbox_application, outbox_relay, outbox_operator;
+CREATE ROLE IF NOT EXISTS outbox_application, outbox_relay, outbox_operator, outbox_eraser;
 
 -- Fires and consumes events.
 GRANT SELECT ON outbox_schema TO outbox_application;
@@ -33,7 +33,7 @@ GRANT SELECT, INSERT ON outbox_quarantine TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_audit TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_inbox TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_relay;
-GRANT SHOW VIEW ON outbox_aggregate TO outbox_relay;
+GRANT SELECT, UPDATE, DELETE ON outbox_aggregate TO outbox_relay;
 
 -- Repairs, republishes, discards and replays events. Cannot change or delete audit records.
 GRANT SELECT ON outbox_schema TO outbox_operator;
@@ -46,5 +46,14 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_quarantine TO outbox_operator;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_blocked TO outbox_operator;
 GRANT SELECT, INSERT ON outbox_audit TO outbox_operator;
 GRANT SHOW VIEW ON outbox_aggregate TO outbox_operator;
-GRANT SHOW VIEW ON outbox_inbox TO outbox_operator;
+GRANT SELECT ON outbox_inbox TO outbox_operator;
 GRANT SHOW VIEW ON outbox_inbox_sequence TO outbox_operator;
+
+-- For restart-sequences.
+GRANT UPDATE (applied_at) ON outbox_schema TO outbox_operator;
+
+-- Erases an aggregate's data, also from the audit. Grant it in addition to the operator's role.
+GRANT DELETE ON outbox_published TO outbox_eraser;
+GRANT SELECT, DELETE ON outbox_aggregate TO outbox_eraser;
+GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_eraser;
+GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;

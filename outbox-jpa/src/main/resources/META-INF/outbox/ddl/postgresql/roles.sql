@@ -7,6 +7,7 @@ DO $$ BEGIN
   IF to_regrole('outbox_application') IS NULL THEN CREATE ROLE outbox_application NOLOGIN; END IF;
   IF to_regrole('outbox_relay') IS NULL THEN CREATE ROLE outbox_relay NOLOGIN; END IF;
   IF to_regrole('outbox_operator') IS NULL THEN CREATE ROLE outbox_operator NOLOGIN; END IF;
+  IF to_regrole('outbox_eraser') IS NULL THEN CREATE ROLE outbox_eraser NOLOGIN; END IF;
 END $$;
 
 GRANT SELECT ON outbox_schema, outbox_channel TO outbox_application, outbox_relay, outbox_operator;
@@ -26,7 +27,7 @@ GRANT INSERT ON outbox_published TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_published_default TO outbox_relay;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_audit, outbox_inbox TO outbox_relay;
-GRANT SELECT, UPDATE, DELETE ON outbox_inbox_sequence TO outbox_relay;
+GRANT SELECT, UPDATE, DELETE ON outbox_aggregate, outbox_inbox_sequence TO outbox_relay;
 
 -- The same where an external reader publishes (outbox.relay=external): how far it can have come, and the note of a gap.
 GRANT SELECT ON SEQUENCE outbox_position TO outbox_relay;
@@ -37,5 +38,14 @@ GRANT UPDATE ON outbox_channel TO outbox_operator;
 GRANT SELECT, UPDATE ON outbox_shard TO outbox_operator;
 GRANT SELECT, INSERT, DELETE ON outbox_event TO outbox_operator;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting, outbox_quarantine, outbox_blocked TO outbox_operator;
-GRANT SELECT ON outbox_published TO outbox_operator;
+GRANT SELECT ON outbox_published, outbox_inbox TO outbox_operator;
 GRANT SELECT, INSERT ON outbox_audit TO outbox_operator;
+
+-- For restart-sequences.
+GRANT UPDATE (applied_at) ON outbox_schema TO outbox_operator;
+
+-- Erases an aggregate's data, also from the audit. Grant it in addition to the operator's role.
+GRANT DELETE ON outbox_published TO outbox_eraser;
+GRANT SELECT, DELETE ON outbox_aggregate TO outbox_eraser;
+GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_eraser;
+GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;

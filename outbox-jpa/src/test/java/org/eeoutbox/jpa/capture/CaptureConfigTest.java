@@ -63,6 +63,14 @@ class CaptureConfigTest {
     }
 
     @Test
+    void counterExpiryIsOptionalAndOutlastsTransactions() {
+        String key = "outbox.aggregate.retention";
+        assertThat(read(Map.of(key, "90d")).retention().counters()).contains(Duration.ofDays(90));
+        assertThat(read(Map.of(key, "off")).retention().counters()).isEmpty();
+        assertThatThrownBy(() -> read(Map.of(key, "0"))).hasMessageContainingAll(key, "PT1H");
+    }
+
+    @Test
     void statementsCanBeChosen() {
         assertThat(read(Map.of("outbox.capture", "sql")).mode()).isEqualTo(EntityCapture.Mode.SQL);
     }

@@ -1,7 +1,7 @@
 package org.eeoutbox.jpa.capture;
 
 import java.sql.Connection;
-import java.util.List;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.store.Schema;
 
@@ -10,8 +10,11 @@ public final class DirectCapture {
 
     private DirectCapture() {}
 
-    public static void append(Connection connection, Schema schema, int shards, OutboxMessage message) {
+    public static void append(Connection connection, Schema schema, int shards, OutboxMessage... messages) {
         new EventWriter(new TransactionSql.ByConnection(connection), schema)
-                .write(List.of(PendingEvent.of(message, message.channel().orElseThrow(), shards, TraceContext.NONE)));
+                .write(Stream.of(messages)
+                        .map(message ->
+                                PendingEvent.of(message, message.channel().orElseThrow(), shards, TraceContext.NONE))
+                        .toList());
     }
 }

@@ -26,6 +26,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
@@ -617,6 +618,7 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
 
     @Test
     void tablesOfTheFirstVersionAreToBeAddedTo() throws SQLException {
+        SchemaVersions.undoThird(dataSource(), names());
         for (String definition : secondVersion()) {
             execute("DROP " + definition);
         }

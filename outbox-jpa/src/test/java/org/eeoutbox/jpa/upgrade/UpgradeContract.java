@@ -122,6 +122,16 @@ abstract class UpgradeContract {
     void aNodeThatMigratesTheSchemaKeepsTheData() {
         open(Schema.Mode.CREATE);
         assertBacklogIsPublished();
+        assertThat(operations.restartSequences(INTENT).done()).isTrue();
+        DirectCapture.append(
+                connection,
+                schema,
+                SHARDS,
+                OutboxMessage.about("order", "history")
+                        .type("new")
+                        .channel("orders")
+                        .build());
+        assertThat(byAggregate(publish())).singleElement().asString().matches("history \\d{16} after 0");
     }
 
     @Test

@@ -33,7 +33,7 @@ public class Migration {
             statement.execute("DROP SCHEMA IF EXISTS " + SCHEMA + " CASCADE");
             statement.execute("CREATE SCHEMA " + SCHEMA);
             statement.execute("SET search_path TO " + SCHEMA);
-            for (String script : List.of("v1", "v2")) {
+            for (String script : List.of("v1", "v2", "v3")) {
                 statement.execute(read("/META-INF/outbox/ddl/postgresql/" + script + ".sql"));
             }
             statement.execute("RESET search_path");

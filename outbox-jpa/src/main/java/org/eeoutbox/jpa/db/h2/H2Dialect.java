@@ -11,6 +11,7 @@ import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.jspecify.annotations.NullMarked;
 
 /** H2, for development. An embedded database ends with its server, so it needs no idle timeout. */
@@ -34,8 +35,10 @@ public final class H2Dialect implements Dialect {
                 "SELECT " + Counter.COLUMNS + " FROM FINAL TABLE (MERGE INTO outbox_aggregate a USING (VALUES "
                         + Sql.repeat(row, increments.size()) + ") v (c, t, i, n)"
                         + " ON a.channel = v.c AND a.aggregatetype = v.t AND a.aggregateid = v.i"
-                        + " WHEN MATCHED THEN UPDATE SET last_sequence = a.last_sequence + v.n"
-                        + " WHEN NOT MATCHED THEN INSERT (" + Counter.COLUMNS + ") VALUES (v.c, v.t, v.i, v.n))",
+                        + " WHEN MATCHED THEN UPDATE SET last_sequence = GREATEST(a.last_sequence, "
+                        + SequenceFloor.RESTART.expression(this) + ") + v.n"
+                        + " WHEN NOT MATCHED THEN INSERT (" + Counter.COLUMNS + ") VALUES (v.c, v.t, v.i, v.n + "
+                        + SequenceFloor.START.expression(this) + "))",
                 Counter.parameters(increments)));
     }
 

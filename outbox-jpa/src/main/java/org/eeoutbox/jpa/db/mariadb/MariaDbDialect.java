@@ -30,10 +30,7 @@ public final class MariaDbDialect extends InnoDbDialect {
     @Override
     public List<Counter> advanceCounters(CallerSql sql, List<Counter> increments) {
         return Counter.of(sql.query(
-                "INSERT INTO outbox_aggregate (" + Counter.COLUMNS + ") VALUES "
-                        + Sql.repeat("(?,?,?,?)", increments.size())
-                        + " ON DUPLICATE KEY UPDATE last_sequence = last_sequence + VALUES(last_sequence) RETURNING "
-                        + Counter.COLUMNS,
+                upsertCounters(increments.size(), "", "VALUES(last_sequence)") + " RETURNING " + Counter.COLUMNS,
                 Counter.parameters(increments)));
     }
 

@@ -98,11 +98,7 @@ public final class MySqlDialect extends InnoDbDialect {
     /** The upsert changes every row, so even an old snapshot shows the new values. */
     @Override
     public List<Counter> advanceCounters(CallerSql sql, List<Counter> increments) {
-        sql.update(
-                "INSERT INTO outbox_aggregate (" + Counter.COLUMNS + ") VALUES "
-                        + Sql.repeat("(?,?,?,?)", increments.size())
-                        + " AS v (c, t, i, n) ON DUPLICATE KEY UPDATE last_sequence = last_sequence + n",
-                Counter.parameters(increments));
+        sql.update(upsertCounters(increments.size(), " AS v (c, t, i, n)", "n"), Counter.parameters(increments));
         String key = "(channel = ? AND aggregatetype = ? AND aggregateid = ?)";
         return Counter.of(sql.query(
                 "SELECT " + Counter.COLUMNS + " FROM outbox_aggregate FORCE INDEX (PRIMARY) WHERE "

@@ -20,6 +20,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.schema.Mutex;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.spi.ShardId;
 
 /** PostgreSQL. Transaction settings are part of select lists, so they cost no round trip. */
@@ -60,10 +61,13 @@ public final class PostgreSqlDialect implements Dialect {
         sql.update("WITH counter AS (" + upsertCounters(1) + ") " + insert + select, all.toArray());
     }
 
-    private static String upsertCounters(int rows) {
-        return "INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") VALUES " + Sql.repeat("(?,?,?,?)", rows)
+    private String upsertCounters(int rows) {
+        String start = SequenceFloor.START.expression(this);
+        return "INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT c, t, i, CAST(n AS bigint) + "
+                + start + " FROM (VALUES " + Sql.repeat("(?,?,?,?)", rows) + ") v (c, t, i, n)"
                 + " ON CONFLICT (channel, aggregatetype, aggregateid)"
-                + " DO UPDATE SET last_sequence = a.last_sequence + EXCLUDED.last_sequence RETURNING "
+                + " DO UPDATE SET last_sequence = EXCLUDED.last_sequence - " + start + " + GREATEST(a.last_sequence, "
+                + SequenceFloor.RESTART.expression(this) + ") RETURNING "
                 + Counter.COLUMNS;
     }
 

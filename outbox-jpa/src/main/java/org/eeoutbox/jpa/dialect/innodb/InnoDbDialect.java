@@ -20,6 +20,8 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -138,5 +140,31 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public String definition(Names names, String sql) {
         return names.inDefinition(sql, '`');
+    }
+
+    @Override
+    public String epochSeconds(String column) {
+        return "TIMESTAMPDIFF(SECOND, '1970-01-01', " + column + ")";
+    }
+
+    /** A row comparison would scan the index from its start. */
+    @Override
+    public Where countersAfter(String channel, String type, String id) {
+        String after = "channel > ? OR channel = ? AND (aggregatetype > ? OR aggregatetype = ? AND aggregateid > ?)";
+        return Where.of(after, channel, channel, type, type, id);
+    }
+
+    /**
+     * The statement that advances counters.
+     *
+     * @param alias follows the list of rows
+     * @param proposed how the update refers to the sequence that would have been inserted
+     */
+    protected final String upsertCounters(int rows, String alias, String proposed) {
+        String start = SequenceFloor.START.expression(this);
+        return "INSERT INTO outbox_aggregate (" + Counter.COLUMNS + ") VALUES "
+                + Sql.repeat("(?,?,?,? + " + start + ")", rows) + alias + " ON DUPLICATE KEY UPDATE last_sequence = "
+                + proposed + " - " + start + " + GREATEST(last_sequence, " + SequenceFloor.RESTART.expression(this)
+                + ")";
     }
 }

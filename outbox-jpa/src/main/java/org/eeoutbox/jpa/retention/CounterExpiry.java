@@ -1,0 +1,149 @@
+package org.eeoutbox.jpa.retention;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.jpa.store.Schema;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes idle rows of outbox_aggregate, and what they leave in outbox_blocked. Thread-safe.
+ *
+ * <p>A pass walks the primary key and marks each counter with its value and the time. A later pass deletes those that
+ * have kept that value for the whole period. Capture thus writes no timestamp and maintains no other index.
+ *
+ * <p>Only counters at or below {@link SequenceFloor#START} are marked. By the time one is deleted, even a transaction
+ * with an old snapshot reads that floor, so a returning aggregate continues above its last sequence.
+ */
+@NullMarked
+final class CounterExpiry {
+
+    /** Small, because capture waits for the counters that a step has locked. */
+    private static final int PAGE = 100;
+
+    private static final int PASSES_PER_PERIOD = 4;
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final String KEY = "channel, aggregatetype, aggregateid";
+    private static final String BY_KEY = " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ?";
+    private static final String UNCHANGED = BY_KEY + " AND last_sequence = ?";
+
+    private record Counter(String channel, String type, String id, long sequence, boolean marked, boolean old) {
+
+        static Counter of(ResultSet row) throws SQLException {
+            long sequence = row.getLong(4);
+            return new Counter(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getString(3),
+                    sequence,
+                    row.getLong(5) == sequence,
+                    row.getBoolean(6));
+        }
+    }
+
+    private final Schema schema;
+    private final Duration period;
+    private final LongSupplier nanoClock;
+    private @Nullable Counter last;
+    private boolean floorRaised;
+    private long nextPass;
+
+    CounterExpiry(Schema schema, Duration period, LongSupplier nanoClock) {
+        this.schema = schema;
+        this.period = period;
+        this.nanoClock = nanoClock;
+        this.nextPass = nanoClock.getAsLong();
+    }
+
+    /** Does one transaction's work, and returns whether more is due. */
+    synchronized boolean step(Sql sql) throws SQLException {
+        if (nanoClock.getAsLong() - nextPass < 0) {
+            return false;
+        }
+        Migrations.require(sql, SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
+        if (visitCounters(sql) || deleteSkipMarkers(sql)) {
+            return true;
+        }
+        last = null;
+        floorRaised = false;
+        nextPass = nanoClock.getAsLong()
+                + Math.min(period.dividedBy(PASSES_PER_PERIOD).toNanos(), LONGEST_PAUSE.toNanos());
+        return false;
+    }
+
+    private boolean visitCounters(Sql sql) throws SQLException {
+        List<Counter> page = nextPage(sql);
+        long floor = SequenceFloor.START.read(sql);
+        long highest = page.stream().mapToLong(Counter::sequence).max().orElse(0);
+        // Once a pass, so that the floor stays behind the clock, and without counter locks, which could deadlock.
+        if (highest > floor && !floorRaised) {
+            SequenceFloor.raiseStart(sql, highest);
+            floorRaised = true;
+            return true;
+        }
+        for (Counter counter : page) {
+            if (counter.sequence() <= floor && (!counter.marked() || counter.old())) {
+                markOrDelete(sql, counter);
+            }
+        }
+        if (page.isEmpty()) {
+            return false;
+        }
+        last = page.get(page.size() - 1);
+        return true;
+    }
+
+    private List<Counter> nextPage(Sql sql) throws SQLException {
+        Where after = last == null
+                ? Where.of("TRUE")
+                : schema.dialect().countersAfter(last.channel(), last.type(), last.id());
+        String query = "SELECT " + KEY + ", last_sequence, idle_sequence, idle_since < "
+                + sql.syntax().later() + " FROM outbox_aggregate" + after.text() + " ORDER BY " + KEY
+                + sql.syntax().limit(PAGE);
+        return sql.list(
+                Counter::of,
+                query,
+                Stream.concat(Stream.of(-period.toMillis()), after.values().stream())
+                        .toArray());
+    }
+
+    /** Never waits for a counter: a locked one is in use, and waiting could deadlock with the application. */
+    private static void markOrDelete(Sql sql, Counter counter) throws SQLException {
+        Object[] row = {counter.channel(), counter.type(), counter.id(), counter.sequence()};
+        if (sql.exists("SELECT 1 FROM outbox_aggregate" + UNCHANGED + " FOR UPDATE SKIP LOCKED", row)) {
+            String change = counter.marked()
+                    ? "DELETE FROM outbox_aggregate"
+                    : "UPDATE outbox_aggregate SET idle_sequence = last_sequence, idle_since = CURRENT_TIMESTAMP";
+            sql.update(change + UNCHANGED, row);
+        }
+    }
+
+    /**
+     * A skipped event's row serves only the next sequence, which can no longer come. A copy in a relay's cache is
+     * equally unused, so this needs no shard lock.
+     */
+    private static boolean deleteSkipMarkers(Sql sql) throws SQLException {
+        String query = "SELECT " + KEY + ", sequence FROM outbox_blocked b WHERE held = FALSE"
+                + noRowIn("outbox_aggregate") + noRowIn("outbox_waiting") + noRowIn("outbox_event")
+                + sql.syntax().limit(PAGE);
+        List<Object[]> markers = sql.list(
+                row -> new Object[] {row.getString(1), row.getString(2), row.getString(3), row.getLong(4)}, query);
+        for (Object[] marker : markers) {
+            sql.update("DELETE FROM outbox_blocked" + BY_KEY + " AND sequence = ? AND held = FALSE", marker);
+        }
+        return markers.size() == PAGE;
+    }
+
+    private static String noRowIn(String table) {
+        return " AND NOT EXISTS (SELECT 1 FROM " + table + " o WHERE o.channel = b.channel"
+                + " AND o.aggregatetype = b.aggregatetype AND o.aggregateid = b.aggregateid)";
+    }
+}

@@ -1,0 +1,33 @@
+package org.eeoutbox.jpa;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.TableNames;
+
+/** Takes tables back to an older schema version. */
+public final class SchemaVersions {
+
+    private SchemaVersions() {}
+
+    /** Removes what v3.sql adds. */
+    public static void undoThird(DataSource source, TableNames names) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
+            for (String index : List.of("outbox_published_id", "outbox_published_aggregate")) {
+                String target = Set.of("mariadb", "mysql").contains(dialect.name())
+                        ? "`" + names.value(index) + "` ON " + dialect.text(names, "outbox_published")
+                        : names.in(index);
+                Sql.verbatim(connection).execute("DROP INDEX " + target);
+            }
+            sql.execute("ALTER TABLE outbox_aggregate DROP COLUMN idle_sequence");
+            sql.execute("ALTER TABLE outbox_aggregate DROP COLUMN idle_since");
+            sql.execute("DELETE FROM outbox_schema WHERE version NOT IN (1, 2)");
+        }
+    }
+}

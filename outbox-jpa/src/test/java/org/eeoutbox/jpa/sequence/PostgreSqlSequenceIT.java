@@ -1,0 +1,69 @@
+package org.eeoutbox.jpa.sequence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.operations.OutboxOperations;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class PostgreSqlSequenceIT extends SequenceContract {
+
+    @AutoClose
+    private static EmbeddedPostgres postgres;
+
+    @BeforeAll
+    static void start() throws IOException {
+        postgres = EmbeddedPostgres.start();
+    }
+
+    @Override
+    DataSource emptyDatabase() throws SQLException {
+        DataSource source = postgres.getPostgresDatabase();
+        try (Connection connection = source.getConnection()) {
+            Sql.verbatim(connection)
+                    .execute(
+                            "DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT USAGE ON SCHEMA public TO PUBLIC");
+        }
+        return source;
+    }
+
+    @Override
+    DataSource as(String role) {
+        return PostgreSqlRoles.as(role, postgres);
+    }
+
+    @Override
+    String waitingCapture() {
+        return "SELECT 1 FROM pg_locks WHERE NOT granted";
+    }
+
+    @Test
+    void counterUpdatesStayHeapOnly() throws SQLException {
+        producer.fire("a");
+        sweep();
+        sql.connection().setAutoCommit(false);
+        producer.fire(sql.connection(), "a");
+        assertThat(sql.strings("SELECT pg_stat_get_xact_tuples_hot_updated(to_regclass('outbox_aggregate'))"))
+                .containsExactly("1");
+    }
+
+    @Test
+    void withTheGrantsOfVersionTwoOnlyTheNewFeaturesFail() throws SQLException {
+        OutboxOperations operations = producer.operations(as("outbox_operator"));
+        Sql.verbatim(sql.connection())
+                .execute("REVOKE ALL ON outbox_aggregate FROM outbox_relay;"
+                        + " REVOKE UPDATE ON outbox_schema FROM outbox_operator");
+        assertThat(producer.publish("a")).hasSize(1);
+        assertThatThrownBy(this::sweep).hasMessageContaining("roles.sql");
+        assertThatThrownBy(() -> operations.restartSequences(Producer.INTENT)).hasMessageContaining("roles.sql");
+    }
+}
