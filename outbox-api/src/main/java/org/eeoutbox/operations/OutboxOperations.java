@@ -128,6 +128,36 @@ public interface OutboxOperations {
     BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
+     * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In its
+     * audit rows, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
+     * sent, or that an external reader finds in the WAL, may still arrive.
+     *
+     * <p>Works in short transactions. After a failure, call it again: the aggregate may be blocked until then. If the
+     * aggregate returns, it restarts at sequence 1, unless counter expiry or a restart of sequences has been used. The
+     * database user needs the role {@code outbox_eraser}.
+     *
+     * @param aggregate what to erase
+     * @param includeUnpublished whether to delete pending, waiting and quarantined events; otherwise they prevent the erasure
+     * @param intent the reason; a dry run only counts
+     * @return the rows per table
+     */
+    default Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure.");
+    }
+
+    /**
+     * Deletes a published event from the history, for example because its payload contains a secret. The database user
+     * needs the role {@code outbox_eraser}.
+     *
+     * @param id the event
+     * @param intent the reason, and whether this is a dry run
+     * @return not done if the event is unknown, or if a copy of it is pending, waiting or quarantined
+     */
+    default Erasure erase(UUID id, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure.");
+    }
+
+    /**
      * Sends published events once more, with their ids: whatever recognises duplicates will drop them. They leave in the
      * order in which they were published, beside new events, and stand in nobody's way. Events that wait already, or
      * that are in quarantine, are passed over. In transactions of at most 500.

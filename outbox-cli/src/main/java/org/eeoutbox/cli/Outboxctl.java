@@ -35,6 +35,7 @@ import picocli.CommandLine.TypeConversionException;
             DiscardCommand.class,
             ReleaseCommand.class,
             SkipCommand.class,
+            EraseCommand.class,
             ReplayCommand.class,
             PauseCommand.class,
             ResumeCommand.class,

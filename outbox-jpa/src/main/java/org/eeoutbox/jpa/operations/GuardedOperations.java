@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
@@ -93,6 +94,16 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return asCaller().discard(criteria, intent, progress);
+    }
+
+    @Override
+    public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
+        return asCaller().erase(aggregate, includeUnpublished, intent);
+    }
+
+    @Override
+    public Erasure erase(UUID id, Intent intent) {
+        return asCaller().erase(id, intent);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
@@ -115,6 +116,16 @@ final class JdbcOperations implements OutboxOperations {
     @Override
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return new Bulk(transactions, audit, intent).run("discard", EventActions::discard, criteria, progress);
+    }
+
+    @Override
+    public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
+        return new AggregateEraser(transactions, audit, intent, storable(aggregate)).run(includeUnpublished);
+    }
+
+    @Override
+    public Erasure erase(UUID id, Intent intent) {
+        return new EventEraser(transactions, audit, intent).run(id);
     }
 
     @Override

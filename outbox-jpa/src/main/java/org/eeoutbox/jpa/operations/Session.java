@@ -29,10 +29,15 @@ record Session(Sql sql, Dialect dialect, Map<ShardId, Transitions> shards) {
 
     /** Keeps relays and other operators away from a shard until the transaction ends. */
     void lock(ShardId shard) throws SQLException {
-        if (!new Transitions(sql.withTimeout(LOCK_TIMEOUT_SECONDS), dialect, shard).lock()) {
+        if (!lockIfServed(shard)) {
             throw new OutboxStoreException("The channel '" + shard.channel() + "' has no shard " + shard.shard()
                     + " in outbox_shard, so no relay has ever served it. Start one with this channel.");
         }
+    }
+
+    /** Like {@link #lock}, but returns {@code false} if no relay has registered the shard. */
+    boolean lockIfServed(ShardId shard) throws SQLException {
+        return new Transitions(sql.withTimeout(LOCK_TIMEOUT_SECONDS), dialect, shard).lock();
     }
 
     /** Keeps other operators, but not relays, away from a channel until the transaction ends. */

@@ -90,6 +90,10 @@ final class BlockedTable {
         return delete(row.aggregate(), " AND event_id = ?", row.event().id());
     }
 
+    boolean remove(BlockedAggregates.Key key) throws SQLException {
+        return delete(key, " AND shard = ?", shard.shard());
+    }
+
     void forgetSkippedBefore(Row row) throws SQLException {
         delete(row.aggregate(), " AND held = FALSE AND sequence < ?", sequence(row));
     }

@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
 
-class H2StepsTest extends LongQueueContract {
+class H2StepsTest extends ErasureContract {
 
     @AutoClose("dispose")
     private static final JdbcConnectionPool POOL = JdbcConnectionPool.create("jdbc:h2:mem:steps", "sa", "");
@@ -12,6 +12,16 @@ class H2StepsTest extends LongQueueContract {
     @Override
     DataSource owner() {
         return POOL;
+    }
+
+    @Override
+    DataSource asEraser() {
+        return POOL;
+    }
+
+    @Override
+    boolean hasRoles() {
+        return false;
     }
 
     @Override

@@ -42,7 +42,7 @@ abstract class LongQueueContract {
     OutboxTables tables;
     OutboxOperations operations;
     private DataSource ofRelay;
-    private Schema schema;
+    Schema schema;
 
     abstract DataSource owner();
 

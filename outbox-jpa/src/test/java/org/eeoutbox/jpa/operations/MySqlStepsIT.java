@@ -1,10 +1,11 @@
 package org.eeoutbox.jpa.operations;
 
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
 
-class MySqlStepsIT extends LongQueueContract {
+class MySqlStepsIT extends ErasureContract {
 
     @AutoClose
     private static final MySqlServer SERVER = MySqlServer.start();
@@ -12,6 +13,12 @@ class MySqlStepsIT extends LongQueueContract {
     @Override
     DataSource owner() {
         return SERVER.dataSource();
+    }
+
+    @Override
+    DataSource asEraser() throws SQLException {
+        tables.execute("GRANT outbox_operator TO outbox_eraser");
+        return as("outbox_eraser");
     }
 
     @Override

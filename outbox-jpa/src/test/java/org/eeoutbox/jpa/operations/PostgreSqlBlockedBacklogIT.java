@@ -27,7 +27,7 @@ class PostgreSqlBlockedBacklogIT {
     private final Map<String, Long> published = new HashMap<>();
 
     @Test
-    void republishReleasesAllInOrderWhileUnrelatedEventsFlow() throws Exception {
+    void republishReleasesAllInOrderWhileUnrelatedEventsFlowAndEraseRemovesThem() throws Exception {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
             OutboxTables tables = new OutboxTables(postgres.getPostgresDatabase());
             Event poison = tables.quarantined(Event.of("a", 1), "kind", "error");
@@ -56,6 +56,8 @@ class PostgreSqlBlockedBacklogIT {
             relay.rest();
             assertThat(tables.rows("SELECT id FROM outbox_waiting UNION ALL SELECT event_id FROM outbox_blocked"))
                     .isEmpty();
+
+            assertThat(operations.erase(A, false, WHY).rows()).containsEntry("outbox_published", LAST);
         }
     }
 

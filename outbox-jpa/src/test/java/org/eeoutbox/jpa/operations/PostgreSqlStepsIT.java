@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.operations;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlRoles;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class PostgreSqlStepsIT extends LongQueueContract {
+class PostgreSqlStepsIT extends ErasureContract {
 
     @AutoClose
     private static EmbeddedPostgres postgres;
@@ -22,6 +23,12 @@ class PostgreSqlStepsIT extends LongQueueContract {
     @Override
     DataSource owner() {
         return postgres.getPostgresDatabase();
+    }
+
+    @Override
+    DataSource asEraser() throws SQLException {
+        tables.execute("GRANT outbox_operator TO outbox_eraser");
+        return as("outbox_eraser");
     }
 
     @Override

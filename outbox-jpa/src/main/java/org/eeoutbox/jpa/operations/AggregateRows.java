@@ -1,0 +1,158 @@
+package org.eeoutbox.jpa.operations;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.operations.AggregateKey;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The statements that find and erase one aggregate's rows. Those that erase return the number of rows. */
+@NullMarked
+final class AggregateRows {
+
+    /** Rows per table and transaction. */
+    static final int STEP = 1_000;
+
+    static final String HISTORY = "outbox_published";
+    static final String COUNTER = "outbox_aggregate";
+    static final String INBOX = "outbox_inbox_sequence";
+    static final String AUDIT = "outbox_audit";
+    static final String ERASED = "[erased]";
+
+    private static final List<String> SHARDED = Stream.concat(
+                    UnpublishedEvents.TABLES.stream(), Stream.of("outbox_blocked"))
+            .toList();
+
+    /** History comes after the tables that feed it, so that reading them in turn misses no event. */
+    static final List<String> TABLES = Stream.concat(SHARDED.stream(), Stream.of(HISTORY, COUNTER, INBOX, AUDIT))
+            .toList();
+
+    /** The inbox does not record the channel. */
+    private static final String ANY_CHANNEL = " WHERE aggregatetype = ? AND aggregateid = ?";
+
+    private static final String KEY = ANY_CHANNEL + " AND channel = ?";
+
+    /** For rows that take a statement each. */
+    private static final int SMALL_STEP = 100;
+
+    private static final int COUNTER_TIMEOUT_SECONDS = 30;
+
+    private final AggregateKey aggregate;
+    private final Pattern mention;
+
+    AggregateRows(AggregateKey aggregate) {
+        this.aggregate = aggregate;
+        this.mention = Pattern.compile(
+                "(?<!\\p{Alnum})" + Pattern.quote(aggregate.id()) + "(?!\\p{Alnum})",
+                Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    }
+
+    /** Replaces the id where it is a word of its own. */
+    String redact(String text) {
+        return mention.matcher(text).replaceAll(ERASED);
+    }
+
+    long count(Sql sql, String table) throws SQLException {
+        boolean inbox = table.equals(INBOX);
+        Object[] parameters = inbox ? new Object[] {aggregate.type(), aggregate.id()} : key();
+        return sql.first(
+                        row -> row.getLong(1),
+                        "SELECT COUNT(*) FROM " + table + (inbox ? ANY_CHANNEL : KEY),
+                        parameters)
+                .orElseThrow();
+    }
+
+    /** The shards with unpublished events or a block. One statement, because events move between the tables. */
+    List<Integer> shards(Sql sql) throws SQLException {
+        String query = SHARDED.stream()
+                .map(table -> "SELECT DISTINCT shard FROM " + table + KEY)
+                .collect(Collectors.joining(" UNION "));
+        return sql.list(
+                row -> row.getInt(1),
+                query,
+                SHARDED.stream().flatMap(table -> Stream.of(key())).toArray());
+    }
+
+    long lastSequence(Sql sql) throws SQLException {
+        return sql.first(row -> row.getLong(1), "SELECT last_sequence FROM " + COUNTER + KEY, key())
+                .orElse(0L);
+    }
+
+    /** Waits for a transaction that is firing for the aggregate, and keeps the counter if that advances it. */
+    int eraseCounter(Sql sql, long last) throws SQLException {
+        return sql.withTimeout(COUNTER_TIMEOUT_SECONDS)
+                .update("DELETE FROM " + COUNTER + KEY + " AND last_sequence = ?", key(last));
+    }
+
+    /** The range of times serves tables that have no index by aggregate. */
+    int eraseHistory(Sql sql, Instant until) throws SQLException {
+        record Published(long position, Instant at) {}
+        List<Published> page = sql.list(
+                row -> new Published(row.getLong(1), requireNonNull(sql.instant(row, 2))),
+                "SELECT position, published_at FROM " + HISTORY + KEY + " AND published_at <= ? ORDER BY position"
+                        + sql.syntax().limit(STEP),
+                key(until));
+        if (page.isEmpty()) {
+            return 0;
+        }
+        List<Instant> times = page.stream().map(Published::at).toList();
+        return sql.update(
+                "DELETE FROM " + HISTORY + KEY + " AND position BETWEEN ? AND ? AND published_at BETWEEN ? AND ?",
+                key(
+                        page.get(0).position(),
+                        page.get(page.size() - 1).position(),
+                        Collections.min(times),
+                        Collections.max(times)));
+    }
+
+    /** Deletes by primary key: on InnoDB, a scanning DELETE would wait for every consumer's transaction. */
+    int eraseInbox(Sql sql) throws SQLException {
+        List<Object[]> keys = sql.list(
+                row -> new Object[] {aggregate.type(), aggregate.id(), row.getString(1), row.getString(2)},
+                "SELECT consumer, source FROM " + INBOX + ANY_CHANNEL
+                        + sql.syntax().limit(SMALL_STEP),
+                aggregate.type(),
+                aggregate.id());
+        int deleted = 0;
+        for (Object[] key : keys) {
+            deleted += sql.update("DELETE FROM " + INBOX + ANY_CHANNEL + " AND consumer = ? AND source = ?", key);
+        }
+        return deleted;
+    }
+
+    /** Who did what and when stays. */
+    int redactAudit(Sql sql) throws SQLException {
+        record Entry(UUID id, String reason, @Nullable String detail) {}
+        List<Entry> entries = sql.list(
+                row -> new Entry(sql.syntax().uuid(row, 1), row.getString(2), row.getString(3)),
+                "SELECT id, reason, detail FROM " + AUDIT + KEY + " AND aggregateid <> ?"
+                        + sql.syntax().limit(SMALL_STEP),
+                key(ERASED));
+        int redacted = 0;
+        for (Entry entry : entries) {
+            String detail = entry.detail();
+            redacted += sql.update(
+                    "UPDATE " + AUDIT + " SET aggregateid = ?, reason = ?, detail = ? WHERE id = ?",
+                    ERASED,
+                    redact(entry.reason()),
+                    detail == null ? null : redact(detail),
+                    entry.id());
+        }
+        return redacted;
+    }
+
+    private Object[] key(Object... more) {
+        return Stream.concat(Stream.of(aggregate.type(), aggregate.id(), aggregate.channel()), Stream.of(more))
+                .toArray();
+    }
+}

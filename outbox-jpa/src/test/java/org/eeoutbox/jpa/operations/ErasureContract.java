@@ -1,0 +1,225 @@
+package org.eeoutbox.jpa.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.OutboxTables.Event;
+import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.Erasure;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Erasure, on every database. */
+abstract class ErasureContract extends LongQueueContract {
+
+    private static final String ID = "o'neil+%@example.org";
+    private static final AggregateKey PERSON = new AggregateKey("orders", "order", ID);
+    private static final String TIME = "2020-01-01T00:00:00Z";
+
+    private DataSource ofEraser;
+    private OutboxOperations eraser;
+
+    /** Connects with the roles outbox_operator and outbox_eraser. */
+    abstract DataSource asEraser() throws SQLException;
+
+    boolean hasRoles() {
+        return true;
+    }
+
+    @BeforeEach
+    void connectEraser() throws SQLException {
+        tables.execute("DELETE FROM outbox_aggregate");
+        tables.execute("DELETE FROM outbox_inbox_sequence");
+        ofEraser = asEraser();
+        eraser = operations(ofEraser);
+    }
+
+    @Test
+    void anAggregateIsErasedFromEveryTableAndOthersStay() throws SQLException {
+        fill("other");
+        fill(ID);
+        List<String> before = tables.everything();
+        Erasure preview = eraser.erase(PERSON, true, WHY.asDryRun());
+        assertThat(preview.rows().values()).hasSize(8).containsOnly(1L);
+        assertThat(tables.everything()).isEqualTo(before);
+
+        Erasure refused = eraser.erase(PERSON, false, WHY);
+        assertThat(refused.done()).isFalse();
+        assertThat(refused.explanation()).contains("--include-unpublished");
+
+        assertThat(eraser.erase(PERSON, true, Intent.because("Request by " + ID)))
+                .isEqualTo(preview);
+        assertThat(preview.done()).isTrue();
+        for (String table : preview.rows().keySet()) {
+            assertThat(tables.rows("SELECT * FROM " + table))
+                    .noneMatch(row -> row.contains("neil"))
+                    .anyMatch(row -> row.contains("other"));
+        }
+        assertThat(tables.rows("SELECT actor, action, reason FROM outbox_audit WHERE aggregateid = '[erased]'"))
+                .containsExactlyInAnyOrder(
+                        "alice skip Call from [erased].",
+                        "alice erase ticket 7",
+                        "alice erase Request by [erased]",
+                        "alice erase Request by [erased]");
+        assertThat(eraser.erase(PERSON, true, WHY).explanation()).startsWith("No table has data");
+    }
+
+    @Test
+    void anInterruptedErasurePublishesNothingAndCanBeCompleted() throws SQLException {
+        operations.republish(queue("a", 1_010).id(), WHY);
+        Claim inFlight = claim(20);
+        inFlight.close();
+        OutboxOperations crashing = beforeEachTransaction(() -> {
+            if (count("outbox_waiting") < 1_010) {
+                throw new SQLException("Connection refused");
+            }
+        });
+        assertThatThrownBy(() -> crashing.erase(A, true, WHY)).hasMessageContaining("run it again");
+        assertThat(count("outbox_waiting")).isEqualTo(9);
+        assertThat(count("outbox_audit WHERE action = 'erase'")).isOne();
+
+        tables.pending(Event.of("a", 1_011));
+        tables.pending(Event.of("b", 1));
+        assertThat(step(20)).isOne();
+        assertThat(eraser.erase(A, true, WHY).done()).isTrue();
+
+        Failed nack = new Failed(inFlight.events().get(0), true, "kind", "error", Optional.empty(), true);
+        relay().settle(SHARD, new Outcome(inFlight.events(), List.of(nack)));
+        assertThat(eraser.erase(A, true, WHY.asDryRun()).rows()).isEmpty();
+
+        tables.pending(Event.of("a", 1));
+        drain();
+        assertPublished("a", 1);
+    }
+
+    @Test
+    void anEventFiredDuringTheErasureSurvivesWithItsCounter() throws SQLException {
+        tables.published(Event.of("a", 1), TIME);
+        counter("a", 2);
+        AtomicBoolean fired = new AtomicBoolean();
+        OutboxOperations raced = beforeEachTransaction(() -> {
+            if (count("outbox_audit") > 0 && !fired.getAndSet(true)) {
+                tables.pending(Event.of("a", 2));
+            }
+        });
+        Erasure erasure = raced.erase(A, false, WHY);
+        assertThat(erasure.done()).isFalse();
+        assertThat(erasure.explanation()).contains("incomplete");
+        assertThat(count("outbox_aggregate")).isOne();
+        assertThat(step(20)).isOne();
+    }
+
+    @Test
+    void aLongHistoryAndASkippedEventNeedNoFlag() throws SQLException {
+        tables.blocked("a", 1_011);
+        tables.execute("INSERT INTO outbox_published (" + EventColumns.ALL + ", published_at) SELECT "
+                + EventColumns.ALL + ", occurred_at FROM outbox_waiting");
+        tables.execute("DELETE FROM outbox_waiting");
+        tables.block(Event.of("a", 1_012), 1_011, false);
+        Set<Integer> left = new HashSet<>();
+        Erasure erasure =
+                beforeEachTransaction(() -> left.add(count("outbox_published"))).erase(A, false, WHY);
+        assertThat(erasure.rows()).isEqualTo(Map.of("outbox_published", 1_010L, "outbox_blocked", 1L));
+        assertThat(left).containsOnly(1_010, 10, 0);
+    }
+
+    @Test
+    void aReturningAggregateContinuesAboveItsOldSequenceOnceFloorsAreInUse() throws SQLException {
+        counter("a", 5);
+        assertThat(eraser.erase(A, false, WHY).explanation()).contains("restarts at 1");
+        try (Connection connection = owner().getConnection()) {
+            Sql sql = schema.context().on(connection);
+            assertThat(SequenceFloor.START.read(sql)).isZero();
+            SequenceFloor.raiseStart(sql, 1);
+            long last = SequenceFloor.START.read(sql) + 5;
+            counter("a", last);
+            assertThat(eraser.erase(A, false, WHY).explanation()).isEqualTo("The aggregate is erased.");
+            assertThat(SequenceFloor.START.read(sql)).isGreaterThanOrEqualTo(last);
+            sql.update("UPDATE outbox_schema SET applied_at = ? WHERE version < 0", Instant.EPOCH);
+        }
+    }
+
+    @Test
+    void everyCopyOfAPublishedEventIsErased() throws SQLException {
+        Event secret = tables.published(Event.of("a", 1), TIME);
+        tables.published(secret, "2020-01-02T00:00:00Z");
+        tables.published(Event.of("a", 2), TIME);
+        tables.quarantined(secret, "kind", "a failed replay");
+        assertThat(eraser.erase(secret.id(), WHY).explanation()).contains("discard it first");
+        operations.discard(secret.id(), WHY);
+
+        assertThat(eraser.erase(secret.id(), WHY.asDryRun()).done()).isTrue();
+        assertThat(eraser.erase(secret.id(), WHY).rows()).isEqualTo(Map.of("outbox_published", 2L));
+        assertThat(tables.rows("SELECT sequence FROM outbox_published")).containsExactly("2");
+        assertThat(eraser.erase(secret.id(), WHY).done()).isFalse();
+        assertThat(count("outbox_audit WHERE action = 'erase'")).isEqualTo(3);
+    }
+
+    @Test
+    void operatorsCannotEraseAndErasersCannotHideWhoDidWhat() throws SQLException {
+        assumeTrue(hasRoles());
+        fill(ID);
+        List<String> before = tables.everything();
+        assertThatThrownBy(() -> operations.erase(PERSON, true, WHY)).hasMessageContaining("outbox_eraser");
+        assertDenied(as("outbox_operator"), "UPDATE outbox_audit SET reason = 'x'");
+        assertDenied(ofEraser, "UPDATE outbox_audit SET actor = 'x'");
+        assertDenied(ofEraser, "DELETE FROM outbox_audit");
+        assertThat(tables.everything()).isEqualTo(before);
+    }
+
+    private static void assertDenied(DataSource source, String statement) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            assertThatThrownBy(() -> Sql.verbatim(connection).update(statement)).hasMessageContaining("denied");
+        }
+    }
+
+    private OutboxOperations beforeEachTransaction(Executable action) {
+        return operations((DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    action.execute();
+                    return method.invoke(ofEraser, arguments);
+                }));
+    }
+
+    /** One row in each table. */
+    private void fill(String id) throws SQLException {
+        Event first = tables.published(Event.of(id, 1), TIME);
+        tables.block(tables.quarantined(Event.of(id, 2), "kind", "error"), 1, true);
+        tables.blocked(Event.of(id, 3));
+        tables.pending(Event.unordered(id).in(5));
+        counter(id, 3);
+        tables.update(
+                "INSERT INTO outbox_inbox_sequence (consumer, source, aggregatetype, aggregateid, last_sequence,"
+                        + " seen_on) VALUES ('billing', 'shop', 'order', ?, 1, CURRENT_DATE)",
+                id);
+        operations.skip(new AggregateKey("orders", "order", id), first.id(), Intent.because("Call from " + id + "."));
+    }
+
+    private void counter(String id, long last) throws SQLException {
+        tables.update(
+                "INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence) VALUES ('orders', 'order', ?, ?)",
+                id,
+                last);
+    }
+}
