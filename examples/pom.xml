@@ -20,6 +20,7 @@
     <module>migrations</module>
     <module>orders</module>
     <module>billing</module>
+    <module>demo-brokers</module>
     <module>demo</module>
   </modules>
 </project>

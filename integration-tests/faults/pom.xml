@@ -74,8 +74,9 @@
       <artifactId>parsson</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-demo-brokers</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -35,7 +35,7 @@ enum Database {
                     Statement statement = connection.createStatement()) {
                 statement.execute("CREATE DATABASE " + service);
             } catch (SQLException e) {
-                throw new IllegalStateException("Cannot make the database " + service, e);
+                throw new IllegalStateException("Cannot create the database " + service, e);
             }
             PGSimpleDataSource source = new PGSimpleDataSource();
             source.setURL("jdbc:postgresql://127.0.0.1:" + postgres.port() + "/" + service);

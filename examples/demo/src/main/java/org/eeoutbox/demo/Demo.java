@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.eeoutbox.brokers.BrokerKind;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,13 +29,13 @@ public final class Demo implements Callable<Integer> {
     @Option(names = "--db", defaultValue = "postgresql", description = "The database: ${COMPLETION-CANDIDATES}.")
     private Database database;
 
-    @Option(
-            names = "--relay",
-            defaultValue = "polling",
-            description = "How the relay learns of new events: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--relay", defaultValue = "polling", description = "Relay mode: ${COMPLETION-CANDIDATES}.")
     private Relay relay;
 
-    @Option(names = "--orders", description = "Place this many orders, check their events and invoices, and end.")
+    @Option(names = "--broker", defaultValue = "kafka", description = "The broker: kafka, jms, rabbitmq.")
+    private BrokerKind broker;
+
+    @Option(names = "--orders", description = "Place this many orders, check their events and invoices, and exit.")
     private Integer orders;
 
     @Option(names = "--rate", description = "Orders per second, 0 for as fast as possible.")
@@ -43,7 +44,7 @@ public final class Demo implements Callable<Integer> {
     @Option(names = "--kill", description = "Kill both services in the middle of the check and start them again.")
     private boolean kill;
 
-    @Option(names = "--help", usageHelp = true, description = "Show this.")
+    @Option(names = "--help", usageHelp = true, description = "Show this help.")
     private boolean help;
 
     @Option(names = "--war", required = true, hidden = true)
@@ -92,7 +93,7 @@ public final class Demo implements Callable<Integer> {
                 Progress.toStandardError());
         // The one place that stops the servers: after the check, at Ctrl-C and at SIGTERM alike.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(servers), "stop-servers"));
-        servers.start();
+        servers.start(broker);
         if (orders == null) {
             System.out.println(servers.instructions());
             new CountDownLatch(1).await();
@@ -113,7 +114,7 @@ public final class Demo implements Callable<Integer> {
             throw bad("--port must be 1 to 65535, not " + port);
         }
         if (relay == Relay.CDC && database != Database.POSTGRESQL) {
-            throw bad("--relay cdc follows the log of PostgreSQL: leave --db out");
+            throw bad("--relay cdc needs PostgreSQL: omit --db");
         }
         if (orders != null && orders < 1) {
             throw bad("--orders must be at least 1, not " + orders);
@@ -122,7 +123,7 @@ public final class Demo implements Callable<Integer> {
             throw bad("--rate must be 0 or more, not " + rate);
         }
         if (orders == null && (rate != null || kill)) {
-            throw bad((kill ? "--kill" : "--rate") + " is for the check: add --orders N");
+            throw bad((kill ? "--kill" : "--rate") + " needs --orders N");
         }
         try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getByName("0.0.0.0"))) {
             free.setReuseAddress(true);
@@ -147,7 +148,7 @@ public final class Demo implements Callable<Integer> {
         }
         System.err.println("demo: " + failure.getMessage());
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
-            System.err.println("  because of " + cause);
+            System.err.println("  caused by " + cause);
         }
         return CommandLine.ExitCode.SOFTWARE;
     }

@@ -43,7 +43,7 @@ final class OrderClient {
                 return attempt(customer, index);
             } catch (IOException e) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new IllegalStateException("The server takes no orders", e);
+                    throw new IllegalStateException("The orders service is unavailable", e);
                 }
                 Thread.sleep(PAUSE.toMillis());
             }
@@ -60,11 +60,11 @@ final class OrderClient {
         HttpResponse<Void> response = http.send(request, HttpResponse.BodyHandlers.discarding());
         long now = System.nanoTime();
         if (response.statusCode() != 201) {
-            throw new IOException("POST " + orders + " gave status " + response.statusCode());
+            throw new IOException("POST " + orders + " returned status " + response.statusCode());
         }
         String location = response.headers()
                 .firstValue("Location")
-                .orElseThrow(() -> new IOException("POST " + orders + " gave no Location"));
+                .orElseThrow(() -> new IOException("POST " + orders + " returned no Location header"));
         UUID id = UUID.fromString(location.substring(location.lastIndexOf('/') + 1));
         return new Placement(id, customer, index, now);
     }

@@ -50,8 +50,7 @@ final class Round {
     }
 
     Verdict run() throws InterruptedException {
-        try (TopicReader reader =
-                new TopicReader(servers.bootstrapServers(), Servers.TOPIC, load.customers(), ledger)) {
+        try (TopicReader reader = new TopicReader(servers.orderEvents(), load.customers(), ledger)) {
             reader.start();
             placeAll();
             progress.say("  placed   " + ledger.placedCount() + " orders; waiting for their events and invoices");
@@ -63,7 +62,7 @@ final class Round {
     private void placeAll() throws InterruptedException {
         progress.say("  placing  " + load.orders() + " orders of " + CUSTOMERS + " customers (" + load.customers()
                 + "*), " + CLIENTS + " clients, "
-                + (load.rate() == 0 ? "as fast as possible" : load.rate() + " a second"));
+                + (load.rate() == 0 ? "as fast as possible" : load.rate() + " per second"));
         OrderClient client = new OrderClient(servers.api(), load.kills() > 0 ? OVER_A_RESTART : OVER_A_HICCUP);
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS + 1);
         try {
@@ -78,8 +77,7 @@ final class Round {
                 part.get();
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException(
-                    "The check broke off: " + e.getCause().getMessage(), e.getCause());
+            throw new IllegalStateException("The check failed: " + e.getCause().getMessage(), e.getCause());
         } finally {
             threads.shutdownNow();
         }

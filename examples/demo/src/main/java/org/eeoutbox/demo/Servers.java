@@ -4,9 +4,15 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.brokers.Broker;
+import org.eeoutbox.brokers.BrokerKind;
+import org.eeoutbox.brokers.BrokerOptions;
+import org.eeoutbox.brokers.Channels;
+import org.eeoutbox.brokers.MessageReader;
 
 /**
  * The database, the broker, and the two services of the example: orders are placed in one and billed by the other, which
@@ -18,6 +24,9 @@ final class Servers implements AutoCloseable {
 
     private static final String INVOICES = "invoices";
     private static final int PARTITIONS = 6;
+    private static final Map<String, Channels> CHANNELS = Map.of(
+            "orders", new Channels(List.of(TOPIC), Map.of(INVOICES, INVOICES, "orders-in", TOPIC)),
+            "billing", new Channels(List.of(INVOICES), Map.of(TOPIC, TOPIC)));
 
     private final Path directory;
     private final Archives archives;
@@ -28,7 +37,8 @@ final class Servers implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Database.Running orderData;
     private Database.Running billingData;
-    private KafkaBroker broker;
+    private BrokerKind brokerKind;
+    private Broker broker;
     private Service orders;
     private Service billing;
 
@@ -50,20 +60,17 @@ final class Servers implements AutoCloseable {
         this.progress = progress;
     }
 
-    void start() {
+    void start(BrokerKind kind) {
+        brokerKind = kind;
         progress.say("Logs: " + directory);
         Function<String, Database.Running> databases =
                 progress.step("database " + database, () -> database.start(directory, this::opened));
         orderData = withTables(databases.apply("orders"));
         billingData = withTables(databases.apply("billing"));
         broker = progress.step(
-                "Kafka",
-                () -> KafkaBroker.builder()
-                        .directory(directory.resolve("kafka"))
-                        .start());
+                kind.product(), () -> kind.start(new BrokerOptions(directory, PARTITIONS, false, List.of())));
         opened(broker);
-        broker.createTopic(TOPIC, PARTITIONS);
-        broker.createTopic(INVOICES, PARTITIONS);
+        CHANNELS.values().forEach(broker::create);
         progress.step("Payara Micro with the orders service", () -> {
             orders = begin("orders", archives.orders(), port, "customers/nobody", orderData);
             return orders.awaitReady();
@@ -81,8 +88,13 @@ final class Servers implements AutoCloseable {
 
     private Service begin(String name, Path war, int itsPort, String probe, Database.Running data) {
         Service.Application application = new Service.Application(
-                name, relay.war(war, directory), itsPort, probe, relay.resource(archives.adapter(), data));
-        Service service = Service.start(application, directory, data, bootstrapServers(), this::showStage);
+                name,
+                relay.war(brokerKind.withConnector(war, directory), directory),
+                itsPort,
+                probe,
+                relay.resource(archives.adapter(), data));
+        Service service = Service.start(
+                application, directory, data, broker.properties(CHANNELS.get(name), broker.port()), this::showStage);
         opened(service);
         return service;
     }
@@ -91,8 +103,8 @@ final class Servers implements AutoCloseable {
         return orders.api();
     }
 
-    String bootstrapServers() {
-        return broker.bootstrapServers();
+    MessageReader orderEvents() {
+        return broker.reader(List.of(TOPIC));
     }
 
     /** Where the invoices are. */
@@ -119,14 +131,14 @@ final class Servers implements AutoCloseable {
                 The billing service  %2$s
                 Their databases      %3$s
                                      %4$s
-                Their topics         %5$s and %6$s, Kafka at %7$s
+                Their topics         %5$s and %6$s, %7$s at 127.0.0.1:%8$s
 
                 Try, in another terminal:
 
                   curl -i %1$s/orders -H 'Content-Type: application/json' -d '{"customer":"alice","total":42.50}'
                   curl %2$s/customers/alice/invoices
                   curl %1$s/customers/alice
-                  curl -X DELETE %1$s/orders/<the id from the first answer>
+                  curl -X DELETE %1$s/orders/<the id from the first response>
 
                 Ctrl-C stops everything.""".formatted(
                         address(orders),
@@ -135,7 +147,8 @@ final class Servers implements AutoCloseable {
                         billingData.description(),
                         TOPIC,
                         INVOICES,
-                        bootstrapServers());
+                        brokerKind.product(),
+                        broker.port());
     }
 
     private static String address(Service service) {

@@ -3,6 +3,7 @@ package org.eeoutbox.demo;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
@@ -35,14 +36,18 @@ final class Service implements AutoCloseable {
 
     /** Starts the server; {@link #awaitReady} waits for the application. */
     static Service start(
-            Application application, Path directory, Database.Running data, String brokers, Consumer<String> stages) {
+            Application application,
+            Path directory,
+            Database.Running data,
+            Map<String, String> messaging,
+            Consumer<String> stages) {
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(directory.resolve("payara-" + application.name()))
                 .port(application.port())
                 .jvmArgument("-Xmx640m")
                 // On few cores the second compiler takes more time than it gives back in a run of minutes.
-                .jvmArgument("-XX:TieredStopAtLevel=1")
-                .systemProperty("kafka.bootstrap.servers", brokers);
+                .jvmArgument("-XX:TieredStopAtLevel=1");
+        messaging.forEach(builder::systemProperty);
         data.resource().accept(builder);
         application.needs().accept(builder);
         builder.deploy(application.war(), "/");

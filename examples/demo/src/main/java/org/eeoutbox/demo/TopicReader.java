@@ -2,40 +2,26 @@ package org.eeoutbox.demo;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.serialization.StringDeserializer;
+import org.eeoutbox.brokers.MessageReader;
+import org.eeoutbox.brokers.Received;
 
 /** Reads the events of one round's customers from the topic into the ledger, on a thread of its own. */
 final class TopicReader implements AutoCloseable {
 
     private final ObjectMapper json = new ObjectMapper();
-    private final KafkaConsumer<String, String> consumer;
+    private final MessageReader reader;
     private final String customers;
     private final Ledger ledger;
     private final Thread thread = new Thread(this::read, "topic-reader");
     private volatile long lastSeen = System.nanoTime();
     private volatile RuntimeException failure;
+    private volatile boolean closed;
 
-    TopicReader(String bootstrapServers, String topic, String customers, Ledger ledger) {
+    TopicReader(MessageReader reader, String customers, Ledger ledger) {
         this.customers = customers;
         this.ledger = ledger;
-        this.consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrapServers, "enable.auto.commit", "false"),
-                new StringDeserializer(),
-                new StringDeserializer());
-        List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
-                .map(partition -> new TopicPartition(topic, partition.partition()))
-                .toList();
-        consumer.assign(partitions);
-        consumer.seekToBeginning(partitions);
+        this.reader = reader;
     }
 
     void start() {
@@ -52,7 +38,7 @@ final class TopicReader implements AutoCloseable {
 
     @Override
     public void close() {
-        consumer.wakeup();
+        closed = true;
         try {
             thread.join();
         } catch (InterruptedException e) {
@@ -61,44 +47,35 @@ final class TopicReader implements AutoCloseable {
     }
 
     private void read() {
-        try (consumer) {
-            while (true) {
-                for (ConsumerRecord<String, String> event : consumer.poll(Duration.ofSeconds(1))) {
+        try (reader) {
+            while (!closed) {
+                reader.poll(event -> {
                     lastSeen = System.nanoTime();
                     if (event.key().startsWith(customers)) {
                         ledger.delivered(delivery(event, lastSeen));
                     }
-                }
+                });
             }
-        } catch (WakeupException e) {
-            // The end.
         } catch (RuntimeException e) {
             failure = e;
         }
     }
 
-    private Delivery delivery(ConsumerRecord<String, String> event, long now) {
+    private Delivery delivery(Received event, long now) {
         try {
-            UUID order =
-                    UUID.fromString(json.readTree(event.value()).path("orderId").asText());
-            return new Delivery(header(event, "ce_id"), event.key(), sequence(event), order, now);
+            UUID order = UUID.fromString(
+                    json.readTree(event.payload()).path("orderId").asText());
+            long sequence = Long.parseLong(required(event, "ce_sequence", event.sequence()));
+            return new Delivery(required(event, "ce_id", event.id()), event.key(), sequence, order, now);
         } catch (JacksonException | IllegalArgumentException e) {
-            throw new IllegalStateException("The record " + place(event) + " is no event of an order", e);
+            throw new IllegalStateException("Message " + event.position() + " is not an order event", e);
         }
     }
 
-    private static long sequence(ConsumerRecord<String, String> event) {
-        return Long.parseLong(header(event, "ce_sequence"));
-    }
-
-    private static String header(ConsumerRecord<String, String> event, String name) {
-        if (event.headers().lastHeader(name) == null) {
-            throw new IllegalStateException("The record " + place(event) + " has no header " + name);
+    private static String required(Received event, String header, String value) {
+        if (value == null) {
+            throw new IllegalStateException("Message " + event.position() + " has no header " + header);
         }
-        return new String(event.headers().lastHeader(name).value(), StandardCharsets.UTF_8);
-    }
-
-    private static String place(ConsumerRecord<String, String> event) {
-        return event.topic() + "-" + event.partition() + "@" + event.offset();
+        return value;
     }
 }

@@ -38,6 +38,7 @@ class CommandLineTest {
                 "--port 0",
                 "--port=70000",
                 "--db oracle",
+                "--broker mqtt",
                 "--relay carrier-pigeon",
                 "--db h2 --relay cdc",
                 "--orders 0",

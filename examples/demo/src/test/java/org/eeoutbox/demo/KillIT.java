@@ -3,6 +3,7 @@ package org.eeoutbox.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.Ports;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ class KillIT {
                 Path.of(System.getProperty("outbox.demo.adapter")));
         try (Servers servers = new Servers(
                 directory, archives, Ports.choose(0), Database.POSTGRESQL, relay, Progress.toStandardError())) {
-            servers.start();
+            servers.start(BrokerKind.KAFKA);
             Verdict verdict =
                     new Round(servers, new Round.Load("customer-", 3_000, 0, KILLS), Progress.toStandardError()).run();
             assertThat(verdict.good()).as(verdict.line()).isTrue();

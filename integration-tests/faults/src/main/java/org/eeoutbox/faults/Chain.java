@@ -40,13 +40,13 @@ final class Chain {
             unexplained.removeAll(keys);
             mustBeTold(aggregate, keys, told.getOrDefault(aggregate, Set.of()));
         });
-        unexplained.forEach(key -> found(Kind.PHANTOM, key + ": it has an effect and did not arrive"));
+        unexplained.forEach(key -> found(Kind.PHANTOM, key + ": it has an effect but was never delivered"));
         return new Verdict(0, 0, 0, effects.size(), findings);
     }
 
     private void mustHaveOneEffect(String key, int effects) {
         if (effects == 0) {
-            found(Kind.EFFECT_LOST, key + ": it arrived and has no effect");
+            found(Kind.EFFECT_LOST, key + ": it was delivered but has no effect");
         } else if (effects > 1) {
             found(Kind.EFFECT_REPEATED, key + ": it has " + effects + " effects");
         }
@@ -56,9 +56,11 @@ final class Chain {
         if (!told.containsAll(arrived)) {
             Set<String> missing = new LinkedHashSet<>(arrived);
             missing.removeAll(told);
-            found(Kind.LOST, "copies of " + aggregate + ": nothing tells of the effects of " + missing);
+            found(Kind.LOST, "copies of " + aggregate + ": no follow-up event for " + missing);
         } else if (!List.copyOf(told).equals(List.copyOf(arrived))) {
-            found(Kind.EFFECT_MISORDERED, aggregate + ": the effects came as " + told + ", the events as " + arrived);
+            found(
+                    Kind.EFFECT_MISORDERED,
+                    aggregate + ": effect order " + told + " differs from delivery order " + arrived);
         }
     }
 

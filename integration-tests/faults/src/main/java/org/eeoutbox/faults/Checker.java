@@ -62,10 +62,10 @@ final class Checker {
                 }
             }
             if (stored && write.answer() == Answer.ROLLED_BACK) {
-                found(Kind.PHANTOM, event, "its transaction was rolled back, and its business row is there");
+                found(Kind.PHANTOM, event, "its transaction was rolled back, but its business row exists");
             }
             if (!stored && write.answer() == Answer.COMMITTED) {
-                found(Kind.LOST, event, "its transaction was committed, and its business row is gone");
+                found(Kind.LOST, event, "its transaction was committed, but its business row is missing");
             }
         }
     }
@@ -85,7 +85,7 @@ final class Checker {
     private void arrived(Delivery delivery) {
         Event event = committed.get(delivery.key());
         if (event == null) {
-            found(Kind.PHANTOM, delivery, "no committed transaction has fired it");
+            found(Kind.PHANTOM, delivery, "no committed transaction fired it");
         } else if (!event.stream().equals(delivery.stream())) {
             found(Kind.PHANTOM, delivery, "it was fired for " + event.stream());
         } else if (!isContent(event, delivery.digest())) {
@@ -122,23 +122,23 @@ final class Checker {
     private void mustHaveArrived(Event event) {
         boolean arrived = firsts.containsKey(event.key());
         if (arrived && discarded.contains(event.key())) {
-            found(Kind.PHANTOM, event, "an operator has discarded it, and it arrived");
+            found(Kind.PHANTOM, event, "it was delivered although an operator discarded it");
         }
         if (!arrived && !discarded.contains(event.key())) {
-            found(Kind.LOST, event, "it was committed and did not arrive");
+            found(Kind.LOST, event, "it was committed but never delivered");
         }
         String table = history.leftOver().get(event.key());
         if (table != null && arrived) {
-            found(Kind.LOST, event, "it arrived, and the outbox still keeps it in " + table);
+            found(Kind.LOST, event, "it was delivered but remains in " + table);
         }
     }
 
     private void mayBeGivenUp(String key, String reason) {
         Event event = committed.get(key);
         if (event == null) {
-            findings.add(new Finding(Kind.PHANTOM, key + " in quarantine: no committed transaction has fired it"));
+            findings.add(new Finding(Kind.PHANTOM, key + " in quarantine: no committed transaction fired it"));
         } else if (!event.refused() && !wasSkipped(key)) {
-            found(Kind.QUARANTINED_BY_OUTAGE, event, "nothing is wrong with it, and it was given up: " + reason);
+            found(Kind.QUARANTINED_BY_OUTAGE, event, "it is valid but was quarantined: " + reason);
         }
     }
 

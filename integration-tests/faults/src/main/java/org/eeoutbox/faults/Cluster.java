@@ -5,19 +5,22 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 import javax.sql.DataSource;
-import org.apache.kafka.common.TopicPartition;
+import org.eeoutbox.brokers.Broker;
+import org.eeoutbox.brokers.BrokerKind;
+import org.eeoutbox.brokers.BrokerOptions;
+import org.eeoutbox.brokers.Channels;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
-import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.MySql;
-import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.Postgres;
 
 /**
@@ -25,9 +28,6 @@ import org.eeoutbox.lab.Postgres;
  * by one thread at a time.
  */
 final class Cluster implements AutoCloseable {
-
-    /** Between the largest healthy event and those that shall be refused. */
-    private static final String LARGEST_MESSAGE = "200000";
 
     private static final int PARTITIONS = 3;
     private static final List<String> TOPICS = List.of(Workload.LEDGER, Workload.NOTES, Workload.COPIES);
@@ -39,7 +39,7 @@ final class Cluster implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<Node> nodes = new ArrayList<>();
     private DatabaseServer database;
-    private KafkaBroker broker;
+    private Broker broker;
 
     /**
      * A cluster that does not run yet.
@@ -56,28 +56,33 @@ final class Cluster implements AutoCloseable {
         this.chained = chained;
     }
 
-    void start(DatabaseProduct product) throws SQLException {
+    void start(DatabaseProduct product, BrokerKind kind) throws SQLException {
         database = opened(startDatabase(product));
         new Schema(dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
         new Tables(dataSource()).create();
-        KafkaBroker.Builder builder = KafkaBroker.builder()
-                .directory(directory.resolve("kafka"))
-                .config("message.max.bytes", LARGEST_MESSAGE);
         List<Proxy> ways = new ArrayList<>();
-        for (int i = 1; i <= size; i++) {
-            int port = Ports.choose(0);
-            Proxy way = opened(new Proxy(port));
-            ways.add(way);
-            builder.listener("NODE" + i, port, way.port());
-        }
-        broker = opened(builder.start());
-        TOPICS.forEach(topic -> broker.createTopic(topic, PARTITIONS));
+        BrokerOptions.ProxyStarter startProxy = port -> {
+            Proxy proxy = opened(new Proxy(port));
+            ways.add(proxy);
+            return proxy.port();
+        };
+        broker = opened(
+                kind.start(new BrokerOptions(directory, PARTITIONS, true, Collections.nCopies(size, startProxy))));
+        // Only SmallRye's Kafka connector can pass a ConsumerRecord.
+        String consumer = kind == BrokerKind.KAFKA ? "entries" : "typed-entries";
+        Channels channels = new Channels(TOPICS, chained ? Map.of(consumer, Workload.LEDGER) : Map.of());
+        broker.create(channels);
         for (int i = 1; i <= size; i++) {
             Proxy toDatabase = opened(new Proxy(database.port()));
             nodes.add(opened(
                     new Node(i, directory.resolve("node-" + i), application, database, toDatabase, ways.get(i - 1))));
         }
-        nodes.forEach(node -> node.start(chained));
+        for (Node node : nodes) {
+            Map<String, String> properties =
+                    new HashMap<>(broker.properties(channels, node.broker().port()));
+            properties.put("mp.messaging.incoming." + consumer + ".enabled", Boolean.toString(chained));
+            node.start(properties);
+        }
         nodes.forEach(Node::awaitReady);
     }
 
@@ -106,7 +111,7 @@ final class Cluster implements AutoCloseable {
         return database;
     }
 
-    KafkaBroker broker() {
+    Broker broker() {
         return broker;
     }
 
@@ -123,10 +128,8 @@ final class Cluster implements AutoCloseable {
         return nodes.stream().map(Node::postings).toList();
     }
 
-    static List<TopicPartition> partitions() {
-        return TOPICS.stream()
-                .flatMap(topic -> IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition(topic, i)))
-                .toList();
+    TopicReader reader() {
+        return new TopicReader(broker.reader(TOPICS));
     }
 
     /** Stops everything, the last started first. */

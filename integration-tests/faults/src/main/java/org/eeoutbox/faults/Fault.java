@@ -15,12 +15,12 @@ record Fault(Duration at, Kind kind, int node, Duration length) {
 
     /** What may go wrong, and how often in comparison. */
     enum Kind {
-        KILL_NODE(4, true, "SIGKILL, and started again"),
-        RESTART_NODE(1, true, "stopped in good order, and started again"),
+        KILL_NODE(4, true, "SIGKILL and restart"),
+        RESTART_NODE(1, true, "graceful restart"),
         FREEZE_NODE(3, true, "SIGSTOP"),
         STOP_BROKER(1, false, "broker stopped"),
         KILL_BROKER(2, false, "broker SIGKILL"),
-        CRASH_DATABASE(2, false, "database restarted, immediate"),
+        CRASH_DATABASE(2, false, "database crash and restart"),
         TERMINATE_SESSIONS(2, false, "half of the database's sessions terminated"),
         CUT_DATABASE(1, true, "connections to the database cut, new ones refused"),
         CUT_BROKER(1, true, "connections to the broker cut, new ones refused"),

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.DatabaseProduct;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The command line of {@code bin/faults}, which also holds the help text. */
-@Command(name = "faults", description = "Breaks the system at random and checks the events.")
+@Command(name = "faults", description = "Injects random faults and checks the events.")
 public final class Faults implements Callable<Integer> {
 
     private static final int RATE = 60;
@@ -26,29 +27,29 @@ public final class Faults implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--runs", defaultValue = "1", description = "How many runs.")
+    @Option(names = "--runs", defaultValue = "1", description = "Number of runs.")
     private int runs;
 
-    @Option(names = "--seed", defaultValue = "1", description = "The seed of the first run; the next has the next.")
+    @Option(names = "--seed", defaultValue = "1", description = "The seed of the first run; each further run adds 1.")
     private long seed;
 
-    @Option(names = "--nodes", defaultValue = "2", description = "How many servers.")
+    @Option(names = "--nodes", defaultValue = "2", description = "Number of servers.")
     private int nodes;
 
-    @Option(names = "--rate", description = "Transactions in a second; with --soak, events.")
+    @Option(names = "--rate", description = "Transactions per second; with --soak, events.")
     private Integer rate;
 
-    @Option(names = "--soak", description = "Instead of runs: load for so long, such as 30m.")
+    @Option(names = "--soak", description = "Run a soak test of this duration, such as 30m.")
     private String soak;
 
-    @Option(
-            names = "--relay",
-            defaultValue = "polling",
-            description = "How the relays learn of new events: polling, cdc.")
+    @Option(names = "--relay", defaultValue = "polling", description = "Relay mode: polling, cdc.")
     private String relay;
 
     @Option(names = "--db", defaultValue = "postgresql", description = "The database: postgresql, mariadb, mysql.")
     private String db;
+
+    @Option(names = "--broker", defaultValue = "kafka", description = "The broker: kafka, jms, rabbitmq.")
+    private BrokerKind broker;
 
     @Option(names = "--plan", description = "Print the plans and run nothing.")
     private boolean plan;
@@ -74,14 +75,16 @@ public final class Faults implements Callable<Integer> {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new Faults()).setParameterExceptionHandler((e, rest) -> refuse(e.getMessage()));
+        return new CommandLine(new Faults())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler((e, rest) -> refuse(e.getMessage()));
     }
 
     /** Prints the plans, or carries them out. */
     @Override
     public Integer call() throws SQLException, InterruptedException, IOException {
         if (runs < 1 || nodes < 1 || nodes > 9 || rate != null && rate < 1) {
-            throw new ParameterException(spec.commandLine(), "--runs, --nodes (up to 9) and --rate are at least 1");
+            throw new ParameterException(spec.commandLine(), "--runs, --nodes (up to 9) and --rate must be at least 1");
         }
         if (!relay.equals("polling") && !relay.equals("cdc")) {
             throw new ParameterException(spec.commandLine(), "--relay takes polling or cdc, not '" + relay + "'");
@@ -104,24 +107,27 @@ public final class Faults implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
         if (database != DatabaseProduct.POSTGRESQL && (soak != null || relay.equals("cdc"))) {
-            throw new ParameterException(spec.commandLine(), "--relay cdc and --soak need PostgreSQL: leave --db out");
+            throw new ParameterException(spec.commandLine(), "--relay cdc and --soak need PostgreSQL: omit --db");
         }
         return database;
     }
 
     private boolean carryOut(DatabaseProduct database) throws SQLException, InterruptedException, IOException {
         Files.createDirectories(directory);
+        Path deployed = broker.withConnector(war, directory);
         Cluster cluster = new Cluster(
                 directory,
-                relay.equals("cdc") ? Application.followingTheLog(war, adapter, directory) : Application.polling(war),
+                relay.equals("cdc")
+                        ? Application.followingTheLog(deployed, adapter, directory)
+                        : Application.polling(deployed),
                 nodes,
                 soak == null);
         // The one place that stops everything: at the end, at Ctrl-C and at SIGTERM alike.
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-cluster"));
         System.err.println("Logs: " + directory);
-        cluster.start(database);
+        cluster.start(database, broker);
         try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(directory.resolve("faults.log")), true);
-                TopicReader reader = new TopicReader(cluster.broker().bootstrapServers(), Cluster.partitions())) {
+                TopicReader reader = cluster.reader()) {
             return soak == null ? runs(cluster, reader, log) : soak(cluster, reader);
         }
     }

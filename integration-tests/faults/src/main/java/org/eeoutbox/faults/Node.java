@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
@@ -32,7 +33,7 @@ final class Node implements AutoCloseable {
     private final Proxy broker;
     private final HttpClient http = Http.client();
     private Application application;
-    private boolean chained;
+    private Map<String, String> messaging = Map.of();
     private boolean killed;
     private PayaraMicro server;
 
@@ -69,18 +70,17 @@ final class Node implements AutoCloseable {
     }
 
     /** Starts the process and returns at once. */
-    void start(boolean chain) {
-        chained = chain;
+    void start(Map<String, String> properties) {
+        messaging = properties;
         killed = false;
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(directory)
                 .port(port)
                 .jvmArgument("-Xmx300m")
                 .quickStart()
-                .systemProperty("kafka.bootstrap.servers", "127.0.0.1:" + broker.port())
-                .systemProperty("faults.chain", Boolean.toString(chained))
                 .library(product.driverJar())
                 .jdbcResource(resource);
+        messaging.forEach(builder::systemProperty);
         application
                 .adapter()
                 .ifPresent(adapter -> builder.deploy(adapter)
@@ -110,7 +110,8 @@ final class Node implements AutoCloseable {
     private void mindTheApplication(String line, boolean[] deployed) {
         deployed[0] |= line.contains("was successfully deployed");
         if (!deployed[0] && line.contains("Payara Micro ") && line.contains(" ready in ")) {
-            throw new IllegalStateException("Node " + number + " runs without its application; see " + server.log());
+            throw new IllegalStateException(
+                    "Node " + number + " failed to deploy the application; see " + server.log());
         }
     }
 
@@ -138,7 +139,7 @@ final class Node implements AutoCloseable {
     void change(Application next) {
         server.stop();
         application = next;
-        start(chained);
+        start(messaging);
         awaitReady();
     }
 

@@ -124,7 +124,8 @@ final class Run {
         }
         reader.forget(name);
         if (verdict.good() && !calm) {
-            throw new IllegalStateException("The system did not come to rest after seed " + plan.seed());
+            throw new IllegalStateException(
+                    "Timed out waiting for the outbox and the consumers to drain after seed " + plan.seed());
         }
         return verdict;
     }
@@ -204,7 +205,7 @@ final class Run {
             history.stored().forEach((key, number) -> out.println("stored " + key + " " + number));
             history.deliveries().forEach(out::println);
             history.decisions().forEach(out::println);
-            history.givenUp().forEach((key, reason) -> out.println("given up " + key + " " + reason));
+            history.givenUp().forEach((key, reason) -> out.println("quarantined " + key + " " + reason));
             history.leftOver().forEach((key, table) -> out.println("left over " + key + " " + table));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + file, e);

@@ -50,7 +50,7 @@ final class Saboteur {
             thread.join();
         }
         if (!failures.isEmpty()) {
-            throw new IllegalStateException("A fault could not be carried out or made good", failures.get(0));
+            throw new IllegalStateException("Cannot inject a fault or recover from it", failures.get(0));
         }
     }
 
@@ -70,7 +70,7 @@ final class Saboteur {
                 sleepUntil(begun + fault.at().toNanos());
                 log("begins", fault);
                 carryOut(fault);
-                log("is over", fault);
+                log("ends", fault);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,41 +1,24 @@
 package org.eeoutbox.faults;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
+import org.eeoutbox.brokers.MessageReader;
+import org.eeoutbox.brokers.Received;
 
 /** Reads the topics from their beginning, on a thread of its own, also over outages of the broker. Thread-safe. */
 final class TopicReader implements AutoCloseable {
 
-    private final KafkaConsumer<String, byte[]> consumer;
+    private final MessageReader reader;
     private final Thread thread = new Thread(this::read, "topic-reader");
     private final List<Delivery> deliveries = new ArrayList<>();
     private volatile boolean closed;
     private volatile long caughtUpAt;
 
-    TopicReader(String bootstrapServers, List<TopicPartition> partitions) {
-        consumer = new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
-                        ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "50",
-                        ConsumerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, "500"),
-                new StringDeserializer(),
-                new ByteArrayDeserializer());
+    TopicReader(MessageReader reader) {
+        this.reader = reader;
         caughtUpAt = System.nanoTime();
-        consumer.assign(partitions);
         thread.setDaemon(true);
         thread.start();
     }
@@ -61,48 +44,29 @@ final class TopicReader implements AutoCloseable {
     }
 
     private void read() {
-        while (!closed) {
-            try {
-                int found = 0;
-                for (ConsumerRecord<String, byte[]> record : consumer.poll(Duration.ofMillis(100))) {
-                    add(delivery(record));
-                    found++;
-                }
+        try (reader) {
+            while (!closed) {
                 long now = System.nanoTime();
-                if (found == 0 && isAtEnd()) {
+                if (reader.poll(message -> add(delivery(message)))) {
                     caughtUpAt = now;
                 }
-            } catch (KafkaException e) {
-                // An outage is what this is about: the next poll goes on where this one has ended.
             }
         }
-        consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
-    }
-
-    private boolean isAtEnd() {
-        return consumer.endOffsets(consumer.assignment(), Duration.ofSeconds(5)).entrySet().stream()
-                .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
     }
 
     private synchronized void add(Delivery delivery) {
         deliveries.add(delivery);
     }
 
-    private static Delivery delivery(ConsumerRecord<String, byte[]> record) {
-        byte[] payload = record.value() == null ? new byte[0] : record.value();
-        String sequence = header(record, "ce_sequence");
+    private static Delivery delivery(Received message) {
+        String sequence = message.sequence();
         return new Delivery(
-                new Stream(record.topic(), record.key()),
-                Payloads.key(new String(payload, StandardCharsets.UTF_8)),
-                header(record, "ce_id"),
+                new Stream(message.topic(), message.key()),
+                Payloads.key(message.payload()),
+                message.id(),
                 sequence == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(sequence)),
-                Payloads.digest(payload),
-                record.partition() + "@" + record.offset());
-    }
-
-    private static String header(ConsumerRecord<String, byte[]> record, String name) {
-        Header header = record.headers().lastHeader(name);
-        return header == null ? null : new String(header.value(), StandardCharsets.UTF_8);
+                Payloads.digest(message.payload().getBytes(StandardCharsets.UTF_8)),
+                message.position());
     }
 
     @Override

@@ -10,6 +10,7 @@ class CommandLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            --broker mqtt           | --broker takes kafka, jms or rabbitmq, not 'mqtt'
             --db oracle             | --db takes postgresql, mariadb or mysql, not 'oracle'
             --db                    | --db needs a value
             --db mysql --relay cdc  | --relay cdc needs PostgreSQL

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,8 +45,8 @@ class FaultsIT {
     static void start() throws Exception {
         polling = Application.polling(Path.of(System.getProperty("outbox.faults.war")));
         cluster = new Cluster(directory, polling, NODES, true);
-        cluster.start(DatabaseProduct.POSTGRESQL);
-        reader = new TopicReader(cluster.broker().bootstrapServers(), Cluster.partitions());
+        cluster.start(DatabaseProduct.POSTGRESQL, BrokerKind.KAFKA);
+        reader = cluster.reader();
     }
 
     @AfterAll

@@ -32,7 +32,17 @@ public class Copies {
     @Retry(maxRetries = -1, maxDuration = 86_400_000, delay = 200)
     @Idempotent("copies")
     public void copy(ConsumerRecord<String, byte[]> event) {
-        Posting.Line entry = jsonb.fromJson(new String(event.value(), StandardCharsets.UTF_8), Posting.Line.class);
+        apply(jsonb.fromJson(new String(event.value(), StandardCharsets.UTF_8), Posting.Line.class));
+    }
+
+    /** The same as a typed consumer, for any connector. At most one of the two channels is enabled. */
+    @Incoming("typed-entries")
+    @Idempotent("typed-copies")
+    public void copyTyped(Posting.Line entry) {
+        apply(entry);
+    }
+
+    private void apply(Posting.Line entry) {
         em.persist(new Effect(entry.key, entry.account));
         copied.fire(new Copied(entry.account, entry.key));
     }

@@ -1,0 +1,5 @@
+/** The brokers of {@code bin/demo} and {@code bin/faults}, behind one interface. */
+@NullMarked
+package org.eeoutbox.brokers;
+
+import org.jspecify.annotations.NullMarked;
