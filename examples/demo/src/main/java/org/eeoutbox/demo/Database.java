@@ -90,7 +90,10 @@ enum Database {
     /** Where the outbox's own tables are described, in the order in which to run them. */
     List<SqlScript> outboxTables() {
         String folder = "META-INF/outbox/ddl/" + name().toLowerCase(Locale.ROOT);
-        return List.of(new SqlScript(folder + "/v1.sql"), new SqlScript(folder + "/v2.sql"));
+        return List.of(
+                new SqlScript(folder + "/v1.sql"),
+                new SqlScript(folder + "/v2.sql"),
+                new SqlScript(folder + "/v3.sql"));
     }
 
     /**

@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.lab.Http;
 
 /** Places orders over HTTP. Thread-safe. */
@@ -18,16 +19,19 @@ final class OrderClient {
     private final HttpClient http = Http.client();
     private final URI orders;
     private final Duration patience;
+    private final BooleanSupplier restarting;
 
     /**
      * A client of the application.
      *
      * @param api where its resources are
      * @param patience how long it may fail to take an order
+     * @param restarting whether the services are being restarted, which suspends that timeout
      */
-    OrderClient(URI api, Duration patience) {
+    OrderClient(URI api, Duration patience, BooleanSupplier restarting) {
         this.orders = api.resolve("orders");
         this.patience = patience;
+        this.restarting = restarting;
     }
 
     /**
@@ -42,7 +46,9 @@ final class OrderClient {
             try {
                 return attempt(customer, index);
             } catch (IOException e) {
-                if (System.nanoTime() - deadline > 0) {
+                if (restarting.getAsBoolean()) {
+                    deadline = System.nanoTime() + patience.toNanos();
+                } else if (System.nanoTime() - deadline > 0) {
                     throw new IllegalStateException("The orders service is unavailable", e);
                 }
                 Thread.sleep(PAUSE.toMillis());

@@ -28,6 +28,7 @@ final class Round {
     private final Ledger ledger = new Ledger();
     private final Effects effects;
     private final List<CountDownLatch> kills = new ArrayList<>();
+    private volatile boolean restarting;
 
     /**
      * What to do.
@@ -63,7 +64,8 @@ final class Round {
         progress.say("  placing  " + load.orders() + " orders of " + CUSTOMERS + " customers (" + load.customers()
                 + "*), " + CLIENTS + " clients, "
                 + (load.rate() == 0 ? "as fast as possible" : load.rate() + " per second"));
-        OrderClient client = new OrderClient(servers.api(), load.kills() > 0 ? OVER_A_RESTART : OVER_A_HICCUP);
+        OrderClient client =
+                new OrderClient(servers.api(), load.kills() > 0 ? OVER_A_RESTART : OVER_A_HICCUP, () -> restarting);
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS + 1);
         try {
             long begun = System.nanoTime();
@@ -106,7 +108,12 @@ final class Round {
     private Void killServices() throws InterruptedException {
         for (CountDownLatch due : kills) {
             due.await();
-            servers.crashServices();
+            restarting = true;
+            try {
+                servers.crashServices();
+            } finally {
+                restarting = false;
+            }
         }
         return null;
     }

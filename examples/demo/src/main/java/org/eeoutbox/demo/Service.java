@@ -11,7 +11,7 @@ import org.eeoutbox.lab.PayaraMicroBuilder;
 /** One application in a Payara Micro of its own, with a database of its own. Not thread-safe. */
 final class Service implements AutoCloseable {
 
-    private static final Duration BOOT_LIMIT = Duration.ofMinutes(3);
+    private static final Duration BOOT_LIMIT = Duration.ofMinutes(10);
 
     private final PayaraMicro server;
     private final String probe;
