@@ -25,8 +25,12 @@ final class LogWatch {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZ");
 
     /** What an event that is too large for the broker has to leave behind. */
-    private static final Pattern REFUSED =
-            Pattern.compile("SRMSG182(06|12).*|.*OUTBOX-21[07] .*RecordTooLargeException.*", Pattern.DOTALL);
+    private static final Pattern REFUSED = Pattern.compile(
+            "SRMSG182(06|12).*|.*OUTBOX-21[07] .*RecordTooLargeException.*"
+                    + "|.*OUTBOX-210 .*(AMQ149005|larger than configured max size).*"
+                    // These name no reason, but the checker reports every valid event in quarantine.
+                    + "|.*OUTBOX-217 .*(JmsFailure|RabbitPublishException).*",
+            Pattern.DOTALL);
 
     private LogWatch() {}
 

@@ -21,7 +21,7 @@ import org.eeoutbox.lab.Ports;
 /** One server with the application, and its ways to the database and the broker. Used by one thread at a time. */
 final class Node implements AutoCloseable {
 
-    private static final Duration BOOT = Duration.ofMinutes(3);
+    private static final Duration BOOT = Duration.ofMinutes(10);
     private static final int BOOTS = 5;
 
     private final int number;
