@@ -27,7 +27,7 @@ final class Artemis implements Broker {
     private final MessageProducer producer;
 
     Artemis() throws JMSException {
-        connection = factory.createConnection();
+        connection = factory.createConnection(ArtemisBroker.USER, ArtemisBroker.PASSWORD);
         connection.start();
         session = connection.createSession(Session.SESSION_TRANSACTED);
         producer = session.createProducer(session.createQueue(QUEUE));
@@ -39,7 +39,9 @@ final class Artemis implements Broker {
         return Map.of(
                 "connector", "outbox-jms",
                 "initial-context-factory", ActiveMQInitialContextFactory.class.getName(),
-                "provider-url", process.url());
+                "provider-url", process.url(),
+                "username", ArtemisBroker.USER,
+                "password", ArtemisBroker.PASSWORD);
     }
 
     @Override
