@@ -37,11 +37,16 @@ final class Artemis implements Broker {
     @Override
     public Map<String, String> channelAttributes() {
         return Map.of(
-                "connector", "outbox-jms",
-                "initial-context-factory", ActiveMQInitialContextFactory.class.getName(),
-                "provider-url", process.url(),
-                "username", ArtemisBroker.USER,
-                "password", ArtemisBroker.PASSWORD);
+                "connector",
+                "outbox-jms",
+                "initial-context-factory",
+                ActiveMQInitialContextFactory.class.getName(),
+                "provider-url",
+                process.url(),
+                "username",
+                ArtemisBroker.USER,
+                "password",
+                ArtemisBroker.PASSWORD);
     }
 
     @Override

@@ -3,6 +3,8 @@ package org.eeoutbox.lab;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs Artemis in the child JVM; reflectively, so that only modules that start it have to download it. */
@@ -14,6 +16,9 @@ public final class ArtemisMain {
 
     private static final long POLL_MILLIS = 50;
 
+    /** Logs every message unless disabled. The field keeps the logger and its level from being garbage-collected. */
+    private static final Logger AUDIT = Logger.getLogger("org.apache.activemq.audit");
+
     private ArtemisMain() {}
 
     /**
@@ -23,6 +28,7 @@ public final class ArtemisMain {
      * @throws Exception if it does not start
      */
     public static void main(String[] args) throws Exception {
+        AUDIT.setLevel(Level.OFF);
         Path directory = Path.of(args[0]);
         Class<?> embedded = type("core.server.embedded.EmbeddedActiveMQ");
         Object broker = embedded.getConstructor().newInstance();
