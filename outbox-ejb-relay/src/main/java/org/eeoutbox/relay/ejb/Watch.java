@@ -9,12 +9,14 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.eeoutbox.internal.RelayStatus;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
@@ -29,6 +31,7 @@ import org.eeoutbox.relay.metrics.LogView;
 import org.eeoutbox.relay.metrics.Meter;
 import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.metrics.Metric;
+import org.eeoutbox.relay.metrics.RecentActivity;
 import org.eeoutbox.relay.metrics.RelayMetrics;
 import org.eeoutbox.relay.tracing.SendSpans;
 import org.eeoutbox.spi.Backlog;
@@ -41,7 +44,7 @@ import org.eeoutbox.spi.Rejections;
  * running. No type that a server may lack is named here.
  */
 @ApplicationScoped
-class Watch {
+class Watch implements RelayStatus {
 
     @Inject
     @Any
@@ -57,6 +60,12 @@ class Watch {
     private volatile BacklogView backlog;
     private volatile RelayMetrics metrics;
     private volatile Meter meter;
+    private volatile RecentActivity activity;
+
+    @Override
+    public Map<String, RelayStatus.Channel> channels() {
+        return activity == null ? Map.of() : activity.report(vitals::problem);
+    }
 
     /** This node only stores events. */
     void withoutRelay() {
@@ -85,6 +94,8 @@ class Watch {
         listeners.add(states);
         listeners.add(now.listener());
         listeners.add(pace);
+        activity = new RecentActivity(channels, System::currentTimeMillis);
+        listeners.add(activity);
         if (meter != null) {
             listeners.add(metrics);
         }

@@ -17,7 +17,7 @@ import org.eeoutbox.spi.Backlog.Standing;
 /** All that is known of a running relay's health. Safe for use by several threads. */
 public final class Vitals {
 
-    /** Brokers are probed as long as somebody asks for their health. */
+    /** Brokers are probed as long as somebody asks for their health, or one is unreachable. */
     private static final long INTEREST_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** A channel that has confirmed an event since the last heartbeat but one is not probed: it works. */
@@ -90,7 +90,7 @@ public final class Vitals {
         long now = surroundings.nanoClock().getAsLong();
         boolean due = !settings.probePeriod().isZero()
                 && asked
-                && now - askedAt < INTEREST_NANOS
+                && (now - askedAt < INTEREST_NANOS || !unreachable.isEmpty())
                 && now - probedAt >= settings.probePeriod().toNanos();
         if (due && probing.compareAndSet(false, true)) {
             probedAt = now;
@@ -128,9 +128,19 @@ public final class Vitals {
         return pulse.ready();
     }
 
-    Verdict channels() {
+    /** Why this node cannot publish to a channel; empty if it can. */
+    public Optional<String> problem(String channel) {
+        keepProbing();
+        return trouble(channel, Optional.empty());
+    }
+
+    private void keepProbing() {
         askedAt = surroundings.nanoClock().getAsLong();
         asked = true;
+    }
+
+    Verdict channels() {
+        keepProbing();
         Map<String, String> data = new TreeMap<>();
         boolean up = true;
         for (String channel : states.channels()) {

@@ -130,6 +130,20 @@ class VitalsTest {
     }
 
     @Test
+    void anUnreachableBrokerIsProbedUntilItRecoversEvenIfNobodyAsks() throws InterruptedException {
+        Vitals vitals =
+                vitals(new HealthSettings(Duration.ZERO, Duration.ofSeconds(10), false), channel -> now.get() > 0);
+        assertThat(vitals.problem("orders")).isEmpty();
+        beatAndProbe(vitals);
+        assertThat(vitals.problem("orders")).contains("broker unreachable");
+
+        pass(Duration.ofMinutes(5));
+        beatAndProbe(vitals);
+
+        assertThat(vitals.channels().up()).isTrue();
+    }
+
+    @Test
     void anEventThatWaitsForTooLongIsToldUnlessAnOperatorWantsIt() {
         standing = standing(Duration.ofMinutes(11), false);
         assertThat(vitals(false).channels().up()).isFalse();
