@@ -1,0 +1,70 @@
+package org.eeoutbox.console;
+
+import java.util.List;
+import java.util.Set;
+
+/** What operators can do. Each action needs a reason and is audited. */
+enum Action implements Route {
+    REVEAL("Show payload", "id", "Shows the payload and headers. The audit log records that you saw them."),
+    REPAIR(
+            "Repair",
+            "id payload encoding contentType headers",
+            "Replaces the event's content. You see the stored content first, which the audit log records."),
+    REPUBLISH("Republish", "id", "Retries the event with fresh attempts. The events that it blocks follow in order."),
+    DISCARD("Discard", "id", "Deletes the event without publishing it. The events that it blocks continue."),
+    RELEASE("Retry now", AGGREGATE, "Retries the event that blocks this aggregate, without waiting."),
+    SKIP(
+            "Skip",
+            AGGREGATE + " id",
+            "Continues the aggregate without this event, which is kept in quarantine. If you republish it later, it arrives out of order."),
+    PAUSE("Pause", "channel", "Stops publishing on all nodes. New events are still stored."),
+    RESUME("Resume", "channel", "Restarts publishing on all nodes."),
+    REPUBLISH_ALL(
+            "Republish all", FILTERS + " all", "Retries the matching quarantined events. Remove the cause first."),
+    DISCARD_ALL("Discard all", FILTERS + " all", "Deletes the matching quarantined events without publishing them."),
+    REPLAY(
+            "Replay",
+            FILTERS,
+            "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them."),
+    ERASE(
+            "Erase aggregate",
+            AGGREGATE + " includeUnpublished",
+            "Deletes this aggregate's data from the outbox's tables. Brokers and backups keep their copies."),
+    ERASE_EVENT(
+            "Erase event",
+            "id",
+            "Deletes this published event from the history. Brokers and backups keep their copies."),
+    RESTART_SEQUENCES(
+            "Restart sequences",
+            "",
+            "After a database restore or a fail-over that lost commits, lets consumers accept new events in order. Applies to all channels.");
+
+    final String title;
+    final String description;
+    private final String parameters;
+
+    Action(String title, String parameters, String description) {
+        this.title = title;
+        this.parameters = parameters;
+        this.description = description;
+    }
+
+    @Override
+    public List<String> parameters() {
+        return Route.names(parameters + (this == REVEAL ? " reason" : " reason dryRun"));
+    }
+
+    boolean isBulk() {
+        return this == REPUBLISH_ALL || this == DISCARD_ALL || this == REPLAY;
+    }
+
+    /** Whether the page shows a dry run's counts before it offers the action itself. */
+    boolean countsFirst() {
+        return isBulk() || this == ERASE || this == ERASE_EVENT;
+    }
+
+    boolean isIrreversible() {
+        return Set.of(DISCARD, DISCARD_ALL, ERASE, ERASE_EVENT, RESTART_SEQUENCES)
+                .contains(this);
+    }
+}

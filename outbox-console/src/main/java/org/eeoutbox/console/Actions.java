@@ -1,0 +1,70 @@
+package org.eeoutbox.console;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Outcome;
+
+/** Runs actions. Even long ones stay on the request's thread, where the container knows the caller and the roles. */
+record Actions(Backend backend) {
+
+    record Progress(boolean finished, long matched, long done, Map<String, Long> passedOver) {
+        static Progress of(boolean finished, BulkOutcome outcome) {
+            return new Progress(finished, outcome.matched(), outcome.done(), outcome.passedOver());
+        }
+    }
+
+    record Repaired(boolean done, String explanation, List<Diff> changes) {}
+
+    Record run(Action action, Parameters in, Consumer<Progress> listener) {
+        OutboxOperations operations = backend.operations;
+        Intent intent = in.intent();
+        Consumer<BulkOutcome> progress = outcome -> listener.accept(Progress.of(false, outcome));
+        return switch (action) {
+            case REVEAL -> Content.of(reveal(in.id(), intent));
+            case REPAIR -> repair(in, intent);
+            case REPUBLISH -> operations.republish(in.id(), intent);
+            case DISCARD -> operations.discard(in.id(), intent);
+            case RELEASE -> operations.release(in.aggregate(), intent);
+            case SKIP -> operations.skip(in.aggregate(), in.id(), intent);
+            case PAUSE -> operations.pause(in.required("channel"), intent);
+            case RESUME -> operations.resume(in.required("channel"), intent);
+            case REPUBLISH_ALL -> Progress.of(true, operations.republish(quarantined(in), intent, progress));
+            case DISCARD_ALL -> Progress.of(true, operations.discard(quarantined(in), intent, progress));
+            case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
+            case ERASE -> operations.erase(in.aggregate(), in.flag("includeUnpublished"), intent);
+            case ERASE_EVENT -> operations.erase(in.id(), intent);
+            case RESTART_SEQUENCES -> operations.restartSequences(intent);
+        };
+    }
+
+    private static EventCriteria quarantined(Parameters in) {
+        if (!in.flag("all") && in.only(Route.FILTERS).values().isEmpty()) {
+            throw HttpError.badRequest("Give a filter, or set 'all' to true.");
+        }
+        return in.criteria(EventState.QUARANTINED);
+    }
+
+    private EventContent reveal(UUID id, Intent intent) {
+        return backend.inspection.reveal(id, intent.reason()).orElseThrow(() -> HttpError.noEvent(id));
+    }
+
+    /** Only a dry run returns the diff, which discloses the stored content and is audited for that. */
+    private Repaired repair(Parameters in, Intent intent) {
+        UUID id = in.id();
+        Edit edit = Edit.of(
+                intent.dryRun()
+                        ? reveal(id, intent)
+                        : backend.operations.content(id).orElseThrow(() -> HttpError.noEvent(id)),
+                in);
+        Outcome outcome = backend.operations.repair(id, edit.repair(), intent);
+        return new Repaired(outcome.done(), outcome.explanation(), intent.dryRun() ? edit.changes() : List.of());
+    }
+}

@@ -1,0 +1,87 @@
+package org.eeoutbox.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.Repair;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.Utf8;
+
+/** An operator's validated change to an event's content. Omitted parts stay as they are. */
+record Edit(EventContent before, EventContent after) {
+
+    private static final Pattern JSON = Pattern.compile("(?i)[^;]*[/+]json\\s*(;.*)?");
+
+    static Edit of(EventContent stored, Parameters in) {
+        String type = in.optional("contentType").orElse(stored.contentType());
+        if (type.length() > OutboxMessage.MAX_CONTENT_TYPE) {
+            throw HttpError.badRequest(
+                    "'contentType' is longer than " + OutboxMessage.MAX_CONTENT_TYPE + " characters.");
+        }
+        String encoding = in.optional("encoding").orElse("text");
+        String text = in.values().get("payload");
+        byte[] payload = encoding.equals("none")
+                ? null
+                : text == null ? stored.payload().orElse(null) : decode(text, encoding, type);
+        if (stored.contentType().equals(AesGcmProtector.CONTENT_TYPE)
+                && payload != null
+                && !AesGcmProtector.isEnvelope(payload)) {
+            throw HttpError.badRequest(
+                    "The event is encrypted, and the new payload is not. Use outboxctl repair with the application's keys.");
+        }
+        String headers = in.values().getOrDefault("headers", stored.headers().orElse(""));
+        return new Edit(stored, new EventContent(type, payload, headers.isBlank() ? "{}" : headers));
+    }
+
+    private static byte[] decode(String text, String encoding, String type) {
+        if (encoding.equals("base64")) {
+            try {
+                return Base64.getDecoder().decode(text.replaceAll("\\s", ""));
+            } catch (IllegalArgumentException e) {
+                throw HttpError.badRequest("The payload is not valid Base64: " + e.getMessage());
+            }
+        } else if (!encoding.equals("text")) {
+            throw HttpError.badRequest("'encoding' must be text, base64 or none.");
+        } else if (!Content.isTextual(type) || !Utf8.canEncode(text)) {
+            throw HttpError.badRequest("This payload cannot be stored as text in " + type
+                    + ". Encode or encrypt it as the application does, and use the encoding base64.");
+        } else if (JSON.matcher(type).matches()) {
+            JsonText.validate("The payload", text);
+        }
+        return text.getBytes(UTF_8);
+    }
+
+    Repair repair() {
+        Repair repair = after.payload().map(Repair::payload).orElseGet(Repair::tombstone);
+        String headers = after.headers().orElseThrow();
+        if (!headers.equals(before.headers().orElse("{}"))) {
+            Map<String, String> parsed = new TreeMap<>();
+            JsonText.object("'headers'", headers).forEach((name, value) -> parsed.put(name, JsonText.unquoted(value)));
+            boolean samePayload =
+                    Arrays.equals(before.payload().orElse(null), after.payload().orElse(null));
+            repair = samePayload ? Repair.headers(parsed) : repair.withHeaders(parsed);
+        }
+        return after.contentType().equals(before.contentType()) ? repair : repair.withContentType(after.contentType());
+    }
+
+    List<Diff> changes() {
+        Content old = Content.of(before);
+        Content edited = Content.of(after);
+        return Stream.of(
+                        Diff.of("payload", old.payload(), edited.payload()),
+                        Diff.of("encoding", old.encoding(), edited.encoding()),
+                        Diff.of("contentType", old.contentType(), edited.contentType()),
+                        Diff.of("headers", old.headers(), edited.headers()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package org.eeoutbox.console;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** One page and its model. It can be sent in parts, which shows progress without scripts or server-side state. */
+final class HtmlResponse {
+
+    private final Exchange exchange;
+    private final Map<String, @Nullable Object> model = new HashMap<>();
+
+    HtmlResponse(Exchange exchange) {
+        this.exchange = exchange;
+        put("base", exchange.request.getServletContext().getContextPath() + exchange.request.getServletPath());
+        put("user", exchange.user().orElse(null));
+        put("mayRead", exchange.mayRead());
+        put("operator", exchange.isOperator());
+        put("page", "error");
+    }
+
+    void put(String name, @Nullable Object value) {
+        model.put(name, value);
+    }
+
+    void putAll(Record result) {
+        model.putAll(Records.components(result));
+    }
+
+    /** Offers all the route's parameters as {@code in}, for filling a form. */
+    void putInput(Route route, Parameters in) {
+        put(
+                "in",
+                route.parameters().stream()
+                        .collect(Collectors.toMap(
+                                name -> name, name -> in.optional(name).orElse(""))));
+    }
+
+    void append(int status, String template) {
+        String header = exchange.hasStarted() ? "" : Templates.render("header", model);
+        exchange.write(status, "text/html", header + Templates.render(template, model));
+    }
+
+    void finish(int status, String template) {
+        append(status, template);
+        append(status, "footer");
+    }
+}

@@ -1,0 +1,77 @@
+package org.eeoutbox.console;
+
+import java.io.IOException;
+import java.util.Map;
+
+/** The HTML routes. */
+final class Pages implements Frontend {
+
+    private final Backend backend;
+    private final Exchange exchange;
+    private final HtmlResponse html;
+
+    Pages(Backend backend, Exchange exchange) {
+        this.backend = backend;
+        this.exchange = exchange;
+        this.html = new HtmlResponse(exchange);
+    }
+
+    @Override
+    public void serve(String path) throws IOException {
+        Route route = path.isEmpty() ? Query.OVERVIEW : Route.at(path);
+        html.put("page", route.path());
+        if (route instanceof Query query) {
+            show(query);
+        } else {
+            act((Action) route);
+        }
+    }
+
+    private void show(Query query) {
+        exchange.allow("GET", "HEAD");
+        // A login's redirect may append parameters of its own.
+        Parameters in =
+                new Parameters(RequestReader.query(exchange.request)).only(String.join(" ", query.parameters()));
+        html.put("title", query.title);
+        html.putInput(query, in);
+        html.put("searched", in.state());
+        html.put("filters", in.only(Route.FILTERS).query());
+        html.put("listQuery", in.only("state id limit " + Route.FILTERS).query());
+        try {
+            Record result = new Queries(backend).run(query, in);
+            html.putAll(result);
+            html.put("chartData", query == Query.OVERVIEW ? JsonText.write(result) : null);
+            html.finish(200, query.path());
+        } catch (RuntimeException e) {
+            HttpError error = HttpError.of(e);
+            if (query != Query.EVENTS) {
+                throw error;
+            }
+            html.put("alert", error.detail);
+            html.finish(error.status, query.path());
+        }
+    }
+
+    private void act(Action action) throws IOException {
+        exchange.requireOperator();
+        exchange.allow("GET", "HEAD", "POST");
+        html.put("csrf", Csrf.token(exchange.request, exchange.response));
+        ActionPages pages = new ActionPages(backend, html, action);
+        if (exchange.request.getMethod().equals("POST")) {
+            Map<String, String> values = RequestReader.form(exchange.request);
+            Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
+            html.put("expected", values.remove("expected"));
+            pages.submit(new Parameters(values).checkedFor(action));
+        } else {
+            pages.ask(new Parameters(RequestReader.query(exchange.request)).checkedFor(action));
+        }
+    }
+
+    @Override
+    public void fail(HttpError error) {
+        html.put("page", "error");
+        html.put("title", error.title());
+        html.put("alert", error.detail);
+        html.finish(error.status, "error");
+    }
+}

@@ -1,0 +1,27 @@
+package org.eeoutbox.console;
+
+import java.util.List;
+
+/** What viewers and operators can read. */
+enum Query implements Route {
+    OVERVIEW("Overview", ""),
+    QUARANTINE("Quarantine", ""),
+    EVENTS("Events", "state " + FILTERS + " limit cursor"),
+    EVENT("Event", "id"),
+    TIMELINE("Timeline", AGGREGATE + " limit cursor"),
+    CONSUMERS("Consumers", ""),
+    AUDIT("Audit log", "id limit cursor");
+
+    final String title;
+    private final String parameters;
+
+    Query(String title, String parameters) {
+        this.title = title;
+        this.parameters = parameters;
+    }
+
+    @Override
+    public List<String> parameters() {
+        return Route.names(parameters);
+    }
+}

@@ -1,0 +1,115 @@
+package org.eeoutbox.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.samskivert.mustache.BasicCollector;
+import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
+import java.io.StringReader;
+import java.lang.reflect.RecordComponent;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.Count;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
+ * {@code text.encoded} in a URL, {@code aggregate.query}, {@code name.label}, and {@code value.is-x} as a condition.
+ */
+final class Templates {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Map<String, Template> COMPILED = new ConcurrentHashMap<>();
+    private static final Mustache.Compiler COMPILER = Mustache.compiler()
+            .nullValue("")
+            .emptyStringIsFalse(true)
+            .zeroIsFalse(true)
+            .withCollector(new Lookup())
+            .withFormatter(Templates::format)
+            .withLoader(name -> new StringReader(source(name)));
+
+    private Templates() {}
+
+    static String render(String name, Object model) {
+        return COMPILED.computeIfAbsent(name, key -> COMPILER.compile(source(key)))
+                .execute(model);
+    }
+
+    private static String source(String name) {
+        return Resources.text("templates/" + name + ".mustache");
+    }
+
+    private static String format(Object value) {
+        if (value instanceof Instant time) {
+            return TIME.format(time);
+        } else if (value instanceof Count count) {
+            return String.format(Locale.ROOT, "%,d%s", count.value(), count.capped() ? "+" : "");
+        } else if (value instanceof Duration age) {
+            return age(age);
+        }
+        return value instanceof Enum<?> constant ? constant.name().toLowerCase(Locale.ROOT) : value.toString();
+    }
+
+    private static String age(Duration age) {
+        if (age.toHours() >= 2) {
+            return age.toHours() + " h";
+        } else if (age.toMinutes() >= 2) {
+            return age.toMinutes() + " min";
+        }
+        return age.toSeconds() >= 2 ? age.toSeconds() + " s" : age.toMillis() + " ms";
+    }
+
+    private static String encode(Object value) {
+        return URLEncoder.encode(value.toString(), UTF_8);
+    }
+
+    private static String query(AggregateKey key) {
+        return "channel=" + encode(key.channel()) + "&aggregateType=" + encode(key.type()) + "&aggregateId="
+                + encode(key.id());
+    }
+
+    /** Turns {@code aggregateId} into "Aggregate ID". */
+    private static String label(String name) {
+        String words =
+                name.replaceAll("(?=[A-Z])", " ").toLowerCase(Locale.ROOT).replaceAll("\\bid$", "ID");
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    private static final class Lookup extends BasicCollector {
+        @Override
+        public Mustache.@Nullable VariableFetcher createFetcher(Object context, String name) {
+            if (name.startsWith("is-")) {
+                return (value, key) -> key.equals("is-" + format(value));
+            } else if (name.equals("encoded")) {
+                return (value, key) -> encode(value);
+            } else if (name.equals("label")) {
+                return (value, key) -> label(value.toString());
+            } else if (context instanceof AggregateKey && name.equals("query")) {
+                return (value, key) -> query((AggregateKey) value);
+            } else if (context instanceof Map.Entry<?, ?> && (name.equals("key") || name.equals("value"))) {
+                return (entry, key) ->
+                        key.equals("key") ? ((Map.Entry<?, ?>) entry).getKey() : ((Map.Entry<?, ?>) entry).getValue();
+            } else if (context instanceof Record) {
+                for (RecordComponent component : context.getClass().getRecordComponents()) {
+                    if (component.getName().equals(name)) {
+                        return (value, key) -> Records.value(value, component);
+                    }
+                }
+            }
+            return super.createFetcher(context, name);
+        }
+
+        @Override
+        public <K, V> Map<K, V> createFetcherCache() {
+            return new ConcurrentHashMap<>();
+        }
+    }
+}

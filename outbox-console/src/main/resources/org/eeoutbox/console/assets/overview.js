@@ -1,0 +1,107 @@
+// Refreshes the overview and draws its charts. No other page needs a script.
+"use strict";
+
+const REFRESH_MILLIS = 5000;
+const TIMEOUT_MILLIS = 30000;
+const SAMPLES = 60;
+const HEIGHT = 200;
+const COLORS = ["#5c7cfa", "#12a58a", "#e8890c", "#c255d6", "#e64980", "#1098ad"];
+
+const byId = (id) => document.getElementById(id);
+const theme = (name) => () => getComputedStyle(document.body).getPropertyValue(name);
+const clock = (seconds) => new Date(seconds * 1000).toISOString().slice(11, 19);
+const charts = new Map();
+// The tables keep no history of the oldest pending event's age, so this page collects it: time -> channel -> seconds.
+const pendingAges = new Map();
+
+function createChart(element, lines, data) {
+  const axis = { stroke: theme("--muted"), grid: { stroke: theme("--line"), width: 1 }, ticks: { show: false } };
+  const options = {
+    width: element.clientWidth,
+    height: HEIGHT,
+    cursor: { y: false, drag: { x: false } },
+    scales: { y: { range: (_chart, _min, max) => [0, max * 1.15 || 1] } },
+    axes: [{ ...axis, size: 30, space: 70, values: (_chart, times) => times.map((time) => clock(time).slice(0, 5)), incrs: [60, 120] }, axis],
+    series: [
+      { label: "Time", value: (_chart, time) => (time ? clock(time) : "now") },
+      ...lines.map(({ label, color, dash }) => ({
+        label,
+        dash,
+        stroke: color,
+        fill: dash ? undefined : `${color}22`,
+        width: 2,
+        spanGaps: true,
+        points: { show: false },
+        value: (chart, value, series, index) => (index == null ? chart.data?.[series]?.at(-1) : value) ?? "–",
+      })),
+    ],
+  };
+  return new uPlot(options, data, element);
+}
+
+function plot(id, times, lines) {
+  const data = [times, ...lines.map((line) => line.values)];
+  const labels = JSON.stringify(lines.map((line) => line.label));
+  const existing = charts.get(id);
+  if (existing?.labels === labels) {
+    existing.chart.setData(data);
+  } else {
+    existing?.chart.destroy();
+    charts.set(id, { labels, chart: createChart(byId(id), lines, data) });
+  }
+  charts.get(id).chart.setLegend({ idx: null });
+}
+
+function draw(overview) {
+  const channels = overview.channels.map((channel, index) => ({ ...channel, color: COLORS[index % COLORS.length] }));
+  const relayed = channels.filter((channel) => channel.node);
+  const end = Math.floor(Date.parse(relayed[0]?.node.samples.at(-1).at ?? overview.at) / REFRESH_MILLIS);
+  const times = Array.from({ length: SAMPLES }, (_, index) => ((end - SAMPLES + 1 + index) * REFRESH_MILLIS) / 1000);
+  pendingAges.set(times.at(-1), new Map(channels.map(({ status }) => [status.name, status.lag])));
+  [...pendingAges.keys()].filter((time) => time < times[0]).forEach((time) => pendingAges.delete(time));
+
+  const sampled = (figure) =>
+    relayed.map(({ status, node, color }) => ({ label: status.name, color, values: node.samples.map((sample) => sample[figure]) }));
+  const pending = channels.map(({ status, color }) => ({
+    label: `${status.name}, pending`,
+    color,
+    dash: [5, 5],
+    values: times.map((time) => pendingAges.get(time)?.get(status.name) ?? null),
+  }));
+  plot("throughput", times, sampled("perSecond"));
+  plot("lag", times, [...sampled("lag"), ...pending.filter((line) => line.values.some(Boolean))]);
+}
+
+async function update() {
+  const response = await fetch(location.origin + location.pathname, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+  const fresh = new DOMParser().parseFromString(await response.text(), "text/html").getElementById("live");
+  if (!fresh) {
+    throw new Error(`The response (${response.status}) is not the overview`);
+  }
+  const focused = byId("live").querySelector("a:focus")?.href;
+  byId("live").replaceWith(fresh);
+  [...fresh.querySelectorAll("a")].find((link) => link.href === focused)?.focus({ preventScroll: true });
+  draw(JSON.parse(fresh.dataset.overview));
+}
+
+async function refresh() {
+  if (byId("refresh").checked && !document.hidden) {
+    try {
+      await update();
+      byId("stale").hidden = true;
+    } catch (error) {
+      console.warn(error);
+      byId("stale").hidden = false;
+    }
+  }
+  setTimeout(refresh, REFRESH_MILLIS);
+}
+
+function fit() {
+  charts.forEach(({ chart }, id) => chart.setSize({ width: byId(id).clientWidth, height: HEIGHT }));
+}
+
+addEventListener("resize", fit);
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", fit);
+draw(JSON.parse(byId("live").dataset.overview));
+setTimeout(refresh, REFRESH_MILLIS);

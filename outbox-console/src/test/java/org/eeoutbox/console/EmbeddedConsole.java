@@ -1,0 +1,126 @@
+package org.eeoutbox.console;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.catalina.Context;
+import org.apache.catalina.LifecycleException;
+import org.apache.catalina.authenticator.BasicAuthenticator;
+import org.apache.catalina.startup.Tomcat;
+import org.apache.tomcat.util.descriptor.web.LoginConfig;
+import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.spi.InboxCounts;
+import org.junit.jupiter.api.BeforeEach;
+
+/** The servlet in one Tomcat for all subclasses. Its operations check no role, so every refusal is the console's own. */
+abstract class EmbeddedConsole {
+
+    static final Tables TABLES = new Tables();
+    static final URI BASE = start();
+    static final Client OPERATOR = new Client(BASE, "operator");
+    static final Client VIEWER = new Client(BASE, "viewer");
+    static final Map<String, String> REASON = Map.of("reason", Tables.MARKUP);
+
+    @BeforeEach
+    void resetTables() {
+        TABLES.reset();
+    }
+
+    /** Parameters with which a route finds the blocked aggregate. */
+    static Parameters valid(Route route) {
+        Map<String, String> values = new HashMap<>();
+        Route.names(Route.AGGREGATE + " type reason").forEach(name -> values.put(name, Tables.MARKUP));
+        values.put("id", (route == Action.ERASE_EVENT ? Tables.PUBLISHED : Tables.POISON).toString());
+        values.put("from", "2020-01-01");
+        values.put("payload", JsonText.write(List.of(Tables.MARKUP)));
+        values.put("includeUnpublished", "true");
+        values.keySet().retainAll(route.parameters());
+        return new Parameters(values);
+    }
+
+    static String url(Route route) {
+        return route.path() + "?" + valid(route).query();
+    }
+
+    static String token() {
+        return OPERATOR.get("restart-sequences").html().select("[name=csrf]").val();
+    }
+
+    private static URI start() {
+        Tomcat tomcat = new Tomcat();
+        tomcat.setSilent(true);
+        tomcat.setBaseDir("target/tomcat");
+        tomcat.setPort(0);
+        tomcat.getConnector().setProperty("address", "127.0.0.1");
+        tomcat.getConnector().setProperty("maxHttpRequestHeaderSize", "65536");
+        for (String user : List.of("operator", "viewer", "guest")) {
+            tomcat.addUser(user, Client.PASSWORD);
+            tomcat.addRole(user, "outbox-" + user);
+        }
+        deploy(tomcat, "/unsecured", new ConsoleServlet());
+        secure(deploy(tomcat, "/shop", new ConsoleServlet()));
+        secure(deploy(tomcat, "/filtered", new AfterParameterFilter()));
+        try {
+            tomcat.start();
+        } catch (LifecycleException e) {
+            throw new IllegalStateException(e);
+        }
+        return URI.create("http://127.0.0.1:" + tomcat.getConnector().getLocalPort() + "/shop/ops/");
+    }
+
+    @SuppressWarnings("UnnecessaryAssignment") // Tomcat injects nothing.
+    private static Context deploy(Tomcat tomcat, String path, ConsoleServlet servlet) {
+        var node = new RelayStatus.Channel(
+                Optional.of(Tables.MARKUP), List.of(new RelayStatus.Sample(Instant.EPOCH, 0.2, Duration.ofMillis(7))));
+        servlet.backend = new Backend(
+                TABLES.database.as("operator"),
+                TABLES.database.inspectAs("operator"),
+                () -> Map.of(Tables.MARKUP, node),
+                List.of(new FailingConsumer()));
+        Context context = tomcat.addContext(path, null);
+        Tomcat.addServlet(context, "console", servlet);
+        context.addServletMappingDecoded("/ops/*", "console");
+        return context;
+    }
+
+    private static void secure(Context context) {
+        context.setLoginConfig(new LoginConfig("BASIC", "test", null, null));
+        context.getPipeline().addValve(new BasicAuthenticator());
+    }
+
+    /** Consumes a form's body first, as an application's filter may. */
+    private static final class AfterParameterFilter extends ConsoleServlet {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            request.getParameter("locale");
+            super.service(request, response);
+        }
+    }
+
+    private static final class FailingConsumer implements InboxCounts {
+        @Override
+        public Set<String> consumers() {
+            return Set.of(Tables.MARKUP);
+        }
+
+        @Override
+        public long count(String consumer, Kind kind) {
+            return kind == Kind.FAILED ? 3 : 0;
+        }
+
+        @Override
+        public boolean isFailing(String consumer) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package org.eeoutbox.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class OpenApiTest extends EmbeddedConsole {
+
+    private static final JsonObject DOCUMENT =
+            JsonText.object("openapi.json", VIEWER.get("api/openapi.json").body());
+
+    private static JsonObject at(String pointer) {
+        return DOCUMENT.getValue(pointer).asJsonObject();
+    }
+
+    @Test
+    void listsExactlyTheRoutes() {
+        assertThat(at("/paths"))
+                .containsOnlyKeys(Route.all().map(route -> "/" + route.path()).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void describesEachQuery(Query query) {
+        String operation = "/paths/~1" + query.path() + "/get";
+        assertThat(at(operation).getJsonArray("parameters"))
+                .map(parameter -> parameter.asJsonObject().getString("name"))
+                .isEqualTo(query.parameters());
+        assertResponse(operation + "/responses/200", VIEWER.get("api/" + url(query)));
+        assertResponse("/components/responses/Problem", VIEWER.get("api/" + url(query) + "&unknown=1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void describesEachAction(Action action) {
+        String operation = "/paths/~1" + action.path() + "/post";
+        assertThat(at(operation + "/requestBody/content/application~1json/schema/properties"))
+                .containsOnlyKeys(action.parameters());
+        Parameters body =
+                action == Action.REVEAL ? valid(action) : valid(action).with("dryRun", "true");
+        assertResponse(operation + "/responses/200", OPERATOR.api(action.path(), body.values()));
+        assertThat(TABLES.audited()).isSubsetOf("reveal");
+    }
+
+    private static void assertResponse(String pointer, Reply reply) {
+        String type = reply.header("Content-Type").replaceFirst(";.*", "");
+        assertThat(at(pointer + "/content")).as(reply.body()).containsOnlyKeys(type);
+        assertConforms(
+                reply.json(), at(pointer + "/content").getJsonObject(type).getJsonObject("schema"));
+    }
+
+    /** Stricter than JSON Schema: an undocumented property fails. */
+    private static void assertConforms(JsonValue value, JsonObject schema) {
+        switch (schema.getString("type", "$ref")) {
+            case "$ref" -> assertConforms(value, at(schema.getString("$ref").substring(1)));
+            case "array" -> value.asJsonArray().forEach(item -> assertConforms(item, schema.getJsonObject("items")));
+            case "object" -> assertMembers(value.asJsonObject(), schema);
+            case "string" -> assertThat(value).isInstanceOf(JsonString.class);
+            case "boolean" -> assertThat(value).isIn(JsonValue.TRUE, JsonValue.FALSE);
+            default -> assertThat(value).isInstanceOf(JsonNumber.class);
+        }
+        if (schema.containsKey("enum")) {
+            assertThat(schema.getJsonArray("enum")).contains(value);
+        }
+    }
+
+    private static void assertMembers(JsonObject value, JsonObject schema) {
+        JsonObject properties = schema.getJsonObject("properties");
+        if (properties == null) {
+            value.values().forEach(member -> assertConforms(member, schema.getJsonObject("additionalProperties")));
+            return;
+        }
+        assertThat(value.keySet())
+                .isSubsetOf(properties.keySet())
+                .containsAll(schema.getJsonArray("required").getValuesAs(JsonString::getString));
+        value.forEach((name, member) -> assertConforms(member, properties.getJsonObject(name)));
+    }
+}

@@ -1,0 +1,107 @@
+package org.eeoutbox.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.EventContent;
+import org.h2.jdbcx.JdbcConnectionPool;
+
+/** An H2 outbox with one blocked aggregate. Every text in it contains markup. */
+final class Tables {
+
+    static final String MARKUP = "\"'></textarea><x-text a=b>&amp;{{user}}+é✓";
+    static final String PAYLOAD = "{\"card\":\"secret-4711\",\"note\":\"</textarea></pre><x-text>\",\"cents\":-5}";
+    static final UUID PUBLISHED = new UUID(1, 1);
+    static final UUID POISON = new UUID(1, 2);
+    static final UUID SUCCESSOR = new UUID(1, 3);
+
+    private final JdbcConnectionPool pool =
+            JdbcConnectionPool.create("jdbc:h2:mem:console;DB_CLOSE_DELAY=-1", "sa", "");
+    final OperationsDatabase database =
+            new OperationsDatabase(pool, new Schema(pool, Schema.Mode.CREATE, TableNames.DEFAULT));
+
+    void reset() {
+        Route.names("event waiting quarantine published blocked audit channel shard inbox")
+                .forEach(table -> sql("DELETE FROM outbox_" + table));
+        sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", MARKUP);
+        sql("INSERT INTO outbox_shard (channel, shard) VALUES (?, 0)", MARKUP);
+        sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES (?, '1')", MARKUP);
+        sql(
+                "INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence, previous_sequence, held, since)"
+                        + " VALUES (?1, ?1, ?1, 0, ?2, 2, 1, TRUE, NOW())",
+                MARKUP,
+                POISON);
+        sql(
+                "INSERT INTO outbox_audit (id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail)"
+                        + " VALUES (?2, NOW(), ?1, '<x-text>', ?1, ?1, ?1, ?1, ?2, ?1)",
+                MARKUP,
+                POISON);
+        insert("published", PUBLISHED, "sequence, published_at", "1, NOW()");
+        quarantine(POISON, "2");
+        insert("waiting", SUCCESSOR, "sequence, reason", "3, 'blocked'");
+    }
+
+    void quarantineUnordered(int count) {
+        IntStream.range(0, count).forEach(i -> quarantine(UUID.randomUUID(), "NULL"));
+    }
+
+    private void quarantine(UUID id, String sequence) {
+        insert(
+                "quarantine",
+                id,
+                "sequence, quarantined_at, attempts, error_kind, error",
+                sequence + ", NOW(), 5, ?1, ?1");
+    }
+
+    private void insert(String table, UUID id, String columns, String values) {
+        sql(
+                """
+                INSERT INTO outbox_%s (channel, aggregatetype, aggregateid, type, id, payload, headers, shard, position,
+                    schema_version, content_type, occurred_at, %s)
+                VALUES (?1, ?1, ?1, ?1, ?2, ?3, ?4, 0, NEXT VALUE FOR outbox_position, 1, 'application/json;a="<x-text>"', NOW(), %s)
+                """.formatted(table, columns, values),
+                MARKUP,
+                id,
+                PAYLOAD.getBytes(UTF_8),
+                JsonText.write(Map.of("note", MARKUP)));
+    }
+
+    EventContent poison() {
+        return database.as("test").content(POISON).orElseThrow();
+    }
+
+    /** The actions audited since the reset. */
+    List<String> audited() {
+        return sql("SELECT action FROM outbox_audit WHERE actor = 'operator' ORDER BY at");
+    }
+
+    /** Returns the first column, if any. */
+    List<String> sql(String sql, Object... values) {
+        try (Connection connection = pool.getConnection();
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
+            List<String> column = new ArrayList<>();
+            if (statement.execute()) {
+                for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
+                    column.add(rows.getString(1));
+                }
+            }
+            return column;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
