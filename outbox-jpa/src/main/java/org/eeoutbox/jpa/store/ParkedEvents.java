@@ -9,6 +9,7 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.jpa.store.Transitions.Unblocked;
@@ -102,10 +103,13 @@ final class ParkedEvents {
     }
 
     private List<Parked> after(BlockedAggregates.Key key, long position, int rows) throws SQLException {
-        String query = "SELECT id, position, sequence, COALESCE(previous_sequence, sequence - 1), OCTET_LENGTH(payload)"
+        String query = "SELECT id, position, sequence, previous_sequence, OCTET_LENGTH(payload)"
                 + " FROM outbox_waiting WHERE " + PARKED + " AND position > ? ORDER BY position LIMIT ?";
-        Sql.Mapper<Parked> mapper =
-                row -> new Parked(dialect.uuid(row, 1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5));
+        Sql.Mapper<Parked> mapper = row -> {
+            long sequence = row.getLong(3);
+            long previous = row.getObject(4) == null ? SequenceFloor.predecessor(sequence) : row.getLong(4);
+            return new Parked(dialect.uuid(row, 1), row.getLong(2), sequence, previous, row.getLong(5));
+        };
         return sql.list(mapper, query, shard.channel(), key.type(), key.id(), position, rows);
     }
 

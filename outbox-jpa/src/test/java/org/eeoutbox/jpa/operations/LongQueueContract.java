@@ -150,6 +150,15 @@ abstract class LongQueueContract {
         assertPublished("a", 11, 1L);
     }
 
+    @Test
+    void theFirstEventAboveASequenceFloorResumesWithoutAGap() throws SQLException {
+        Event poison = queue("a", 1_002);
+        tables.execute("UPDATE outbox_waiting SET sequence = sequence - 1 + 1800000000000000");
+        operations.discard(poison.id(), WHY);
+        step(2);
+        assertThat(published.get(0).previousSequence()).hasValue(0);
+    }
+
     /** Quarantines sequence 1 and parks its successors. */
     Event queue(String aggregate, int last) throws SQLException {
         Event poison = tables.quarantined(Event.of(aggregate, 1), "kind", "error");

@@ -612,7 +612,8 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                     .hasMessageContaining("v1.sql");
         } finally {
             execute("CREATE INDEX outbox_event_claim ON outbox_event (channel, shard, position)");
-            execute("CREATE TABLE outbox_audit (id integer)");
+            // roles.sql names these columns.
+            execute("CREATE TABLE outbox_audit (id integer, aggregateid text, reason text, detail text)");
         }
     }
 
