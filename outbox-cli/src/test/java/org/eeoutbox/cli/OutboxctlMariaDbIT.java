@@ -10,8 +10,11 @@ class OutboxctlMariaDbIT extends OutboxctlServerContract {
 
     @BeforeAll
     static void start() throws SQLException {
+        use(startWithPrivileges());
+    }
+
+    static MariaDb startWithPrivileges() throws SQLException {
         MariaDb server = MariaDb.start();
-        use(server);
         try (Connection connection = server.dataSource().getConnection()) {
             // The server starts with privilege checks off, and roles need them.
             Sql sql = Sql.verbatim(connection);
@@ -19,5 +22,6 @@ class OutboxctlMariaDbIT extends OutboxctlServerContract {
             sql.execute("GRANT ALL ON *.* TO root@localhost IDENTIFIED BY '" + server.password()
                     + "', root@'127.0.0.1' IDENTIFIED BY '" + server.password() + "' WITH GRANT OPTION");
         }
+        return server;
     }
 }
