@@ -174,7 +174,7 @@ final class CaptureBenchmark {
     }
 
     private static void createTables(Postgres postgres) throws IOException, SQLException {
-        for (String script : List.of("v1.sql", "v2.sql")) {
+        for (String script : List.of("v1.sql", "v2.sql", "v3.sql")) {
             try (InputStream in =
                     CaptureBenchmark.class.getResourceAsStream("/META-INF/outbox/ddl/postgresql/" + script)) {
                 execute(postgres, new String(in.readAllBytes(), StandardCharsets.UTF_8));

@@ -42,7 +42,7 @@ final class Database {
 
     /** Makes the outbox's tables as its users do. */
     Database withOutbox() throws SQLException {
-        for (String script : List.of("v1.sql", "v2.sql")) {
+        for (String script : List.of("v1.sql", "v2.sql", "v3.sql")) {
             try (InputStream in = Database.class.getResourceAsStream("/META-INF/outbox/ddl/postgresql/" + script)) {
                 execute(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             } catch (IOException e) {

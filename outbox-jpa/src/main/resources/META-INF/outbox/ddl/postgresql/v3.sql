@@ -6,8 +6,9 @@
 CREATE INDEX outbox_published_id ON ONLY outbox_published (id);
 CREATE INDEX outbox_published_aggregate ON ONLY outbox_published (aggregateid text_pattern_ops, position);
 
--- The default partition is never replaced, so index it now if that is quick. One line, because it is one statement.
-DO $$ BEGIN IF pg_relation_size('outbox_published_default') < 32000000 THEN CREATE INDEX outbox_published_default_id ON outbox_published_default (id); CREATE INDEX outbox_published_default_agg ON outbox_published_default (aggregateid text_pattern_ops, position); ALTER INDEX outbox_published_id ATTACH PARTITION outbox_published_default_id; ALTER INDEX outbox_published_aggregate ATTACH PARTITION outbox_published_default_agg; END IF; END $$;
+-- The default partition is never replaced, so index it now if that is quick. One line in plain quotes, so that
+-- migration tools do not split it.
+DO 'BEGIN IF pg_relation_size(''outbox_published_default'') < 32000000 THEN CREATE INDEX outbox_published_default_id ON outbox_published_default (id); CREATE INDEX outbox_published_default_agg ON outbox_published_default (aggregateid text_pattern_ops, position); ALTER INDEX outbox_published_id ATTACH PARTITION outbox_published_default_id; ALTER INDEX outbox_published_aggregate ATTACH PARTITION outbox_published_default_agg; END IF; END';
 
 -- For counter expiry: the value that retention last saw, and since when. Capture writes neither.
 -- This comes late, because capture waits for its lock.

@@ -48,7 +48,7 @@ public final class LogBenchmark {
     }
 
     private void run(int rounds) throws Exception {
-        for (String script : List.of("v1.sql", "v2.sql")) {
+        for (String script : List.of("v1.sql", "v2.sql", "v3.sql")) {
             try (InputStream in = LogBenchmark.class.getResourceAsStream("/META-INF/outbox/ddl/postgresql/" + script)) {
                 execute(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }

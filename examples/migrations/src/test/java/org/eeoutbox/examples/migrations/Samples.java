@@ -15,7 +15,7 @@ import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.TableNames;
 
-/** Checks that both samples reach the latest schema version, from no outbox and from version 1. */
+/** Checks that both samples reach the latest schema version, from no outbox and from each older version. */
 final class Samples {
 
     interface Databases {
@@ -26,7 +26,7 @@ final class Samples {
 
     static void verify(Databases databases) throws Exception {
         for (String tool : List.of("flyway", "liquibase")) {
-            for (int installed : List.of(0, 1)) {
+            for (int installed : List.of(0, 1, 2)) {
                 verify(tool, installed, databases.create(tool + installed));
             }
         }
@@ -38,8 +38,8 @@ final class Samples {
             Scripts scripts = new Scripts(dialect, TableNames.DEFAULT);
             Sql sql = Sql.verbatim(connection);
             sql.execute("CREATE TABLE purchase_order (id integer PRIMARY KEY)");
-            if (installed == 1) {
-                for (String statement : scripts.statements(1)) {
+            for (int version = 1; version <= installed; version++) {
+                for (String statement : scripts.statements(version)) {
                     sql.execute(statement);
                 }
             }
