@@ -61,3 +61,11 @@ tests:
           - {labels: '{alertname="OutboxLogIsKept"}', value: 1}
           - {labels: '{alertname="OutboxConsumerFails"}', value: 1}
           - {labels: '{alertname="OutboxConsumerMissesEvents"}', value: 1}
+    alert_rule_test:
+      - eval_time: 110m
+        alertname: OutboxEventInQuarantine
+        exp_alerts:
+          - exp_labels: {channel: orders, severity: warning}
+            exp_annotations:
+              summary: "orders has quarantined events. Republish or discard them."
+              runbook_url: "docs/operations/runbook.md#poison-event"

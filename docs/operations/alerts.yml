@@ -1,4 +1,4 @@
-# Prometheus alert rules. What to do: see "When an alert fires" in watching.md beside this file.
+# Prometheus alert rules. Prefix each runbook_url with the address of your copy of this repository.
 groups:
   - name: ee-outbox
     rules:
@@ -8,6 +8,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Events of {{ $labels.channel }} have been waiting for more than five minutes."
+          runbook_url: "docs/operations/runbook.md#backlog"
       # Leave it out where an external reader publishes.
       - alert: OutboxNobodyPublishes
         expr: >
@@ -17,60 +18,71 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Events of {{ $labels.channel }} are being stored, but no relay is running or can reach the database."
+          runbook_url: "docs/operations/runbook.md#backlog"
       - alert: OutboxBacklogGrows
         expr: max by (channel) (outbox_backlog) > 10000 and max by (channel) (deriv(outbox_backlog[10m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.channel }} gets more events than it publishes."
+          runbook_url: "docs/operations/runbook.md#backlog"
       - alert: OutboxChannelIsDown
         expr: max by (channel) (outbox_breaker_open) > 0
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Channel {{ $labels.channel }} is unavailable."
+          runbook_url: "docs/operations/runbook.md#outage"
       - alert: OutboxEventInQuarantine
         expr: max by (channel) (outbox_quarantine) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.channel }} has quarantined events. Republish or discard them."
+          runbook_url: "docs/operations/runbook.md#poison-event"
       - alert: OutboxAggregatesStandStill
         expr: max by (channel) (outbox_blocked_aggregates) > 100
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "More than 100 aggregates of {{ $labels.channel }} are blocked by failed events or by rollout."
+          runbook_url: "docs/operations/runbook.md#poison-event"
       - alert: OutboxPublishFailures
         expr: sum by (channel, kind) (rate(outbox_publish_failures_total[5m])) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.channel }}: {{ $labels.kind }} more than once a second."
+          runbook_url: "docs/operations/runbook.md#outage"
       - alert: OutboxEventsRefused
         expr: sum by (reason) (increase(outbox_events_rejected_total[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "Events were rejected by fire or append: {{ $labels.reason }}."
+          runbook_url: "docs/operations/runbook.md#application-errors"
       - alert: OutboxChannelPausedForLong
         expr: max by (channel) (outbox_channel_paused) > 0
         for: 1h
         labels: {severity: info}
         annotations:
           summary: "An operator has paused {{ $labels.channel }} for more than an hour."
+          runbook_url: "docs/operations/runbook.md#backlog"
       - alert: OutboxLogIsKept
         expr: max(outbox_log_retained_bytes) > 5e9
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "PostgreSQL retains {{ $value | humanize1024 }}B of WAL for the outbox replication slot."
+          runbook_url: "docs/operations/runbook.md#lost-replication-slot"
       - alert: OutboxConsumerFails
         expr: max by (consumer) (outbox_consumer_failing) > 0
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.consumer }} throws exceptions; its connector may have stopped."
+          runbook_url: "docs/operations/runbook.md#application-errors"
       - alert: OutboxConsumerMissesEvents
         expr: sum by (consumer) (increase(outbox_inbox_deliveries{kind=~"gap|inversion"}[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.consumer }} receives events out of order."
+          runbook_url: "docs/operations/runbook.md#application-errors"

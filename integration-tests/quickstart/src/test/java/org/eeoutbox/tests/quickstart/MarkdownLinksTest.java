@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,19 @@ class MarkdownLinksTest {
         assertThat(brokenLinks(root, pages))
                 .as("links to a missing file or heading")
                 .isEmpty();
+    }
+
+    @Test
+    void everyAlertLinksToASectionOfTheRunbook() throws IOException {
+        String runbook = "docs/operations/runbook.md";
+        String[] links = MarkdownPage.read(Path.of("../..", runbook)).anchors().stream()
+                .map(anchor -> "runbook_url: \"" + runbook + "#" + anchor + "\"")
+                .toArray(String[]::new);
+        String rules = Files.readString(Path.of("../../docs/operations/alerts.yml"));
+
+        assertThat(Pattern.compile("- alert:").splitAsStream(rules).skip(1))
+                .isNotEmpty()
+                .allSatisfy(alert -> assertThat(alert).containsAnyOf(links));
     }
 
     @Test
