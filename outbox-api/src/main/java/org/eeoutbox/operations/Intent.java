@@ -24,7 +24,8 @@ public record Intent(String reason, boolean dryRun) {
      */
     public Intent {
         if (Texts.storable("reason", reason, MAX_REASON).isBlank()) {
-            throw new OutboxOperationException("The reason of an operation is blank; say why, or name a ticket.");
+            throw new OutboxOperationException(
+                    "The reason of an operation is blank; give a reason or a ticket number.");
         }
     }
 

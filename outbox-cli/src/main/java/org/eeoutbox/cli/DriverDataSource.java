@@ -49,7 +49,7 @@ final class DriverDataSource implements DataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("One user only.");
+        throw new SQLFeatureNotSupportedException("The user cannot be changed.");
     }
 
     @Override
@@ -64,7 +64,7 @@ final class DriverDataSource implements DataSource {
 
     @Override
     public void setLoginTimeout(int seconds) throws SQLException {
-        throw new SQLFeatureNotSupportedException("It is fixed.");
+        throw new SQLFeatureNotSupportedException("This setting cannot be changed.");
     }
 
     @Override
@@ -79,7 +79,7 @@ final class DriverDataSource implements DataSource {
 
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
-        throw new SQLException("This wraps nothing.");
+        throw new SQLException("This data source is not a wrapper.");
     }
 
     @Override

@@ -120,7 +120,7 @@ public class Capture implements Outbox {
     /** One event that was fired with {@code fireAsync}. */
     void fireAsync(EventType type) {
         throw refused(new OutboxTransactionRequiredException("The event " + type.type() + " was fired with fireAsync,"
-                + " which leaves the transaction. Use fire inside a transaction."));
+                + " which runs outside the transaction. Use fire inside a transaction."));
     }
 
     private OutboxException refused(OutboxException e) {
@@ -160,7 +160,7 @@ public class Capture implements Outbox {
         if (!config.channels().contains(channel)) {
             throw new OutboxMessageException("The outbox has no channel '" + channel + "' for an event of type "
                     + message.type() + ". Add it to outbox.channels and configure "
-                    + MessagingKeys.channel(channel) + "*; known are " + config.channels() + ".");
+                    + MessagingKeys.channel(channel) + "*; the channels are " + config.channels() + ".");
         }
         PendingEvent event = PendingEvent.of(message, channel, config.shards(), trace);
         current().add(event);
@@ -179,7 +179,7 @@ public class Capture implements Outbox {
                 begun.register(() -> captured.fire(begun));
             } catch (IllegalStateException e) {
                 throw new OutboxTransactionRequiredException(
-                        "An event was fired in a transaction that takes part in nothing any more: " + e.getMessage()
+                        "An event was fired in a transaction that is no longer active: " + e.getMessage()
                                 + ". Fire it before the transaction ends or times out.",
                         e);
             }

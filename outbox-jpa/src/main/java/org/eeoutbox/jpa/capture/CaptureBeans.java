@@ -121,8 +121,9 @@ public class CaptureBeans {
     private static void warnOfEntity(Class<?> eventClass, String entity) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "OUTBOX-103 The event class {0} holds the JPA entity {1}, of which all getters may be written into the"
-                        + " payload. Give it a record of what others may know.",
+                "OUTBOX-103 The event class {0} holds the JPA entity {1}, so all its properties"
+                        + " may end up in the payload. Use a record with only the fields that consumers"
+                        + " need.",
                 eventClass.getName(),
                 entity);
     }

@@ -74,8 +74,8 @@ record EventType(
                             + mapped.key("aggregate") + ". Remove one of the two.");
         }
         if (eventClass == Object.class) {
-            throw new OutboxConfigurationException("'" + mapped.key("aggregate") + "' maps every event there is. Name"
-                    + " the class of the events that are to leave.");
+            throw new OutboxConfigurationException(
+                    "'" + mapped.key("aggregate") + "' maps every CDI event. Name the class of the events to publish.");
         }
         return eventClass;
     }
@@ -104,7 +104,7 @@ record EventType(
         if (isEntity(type.eventClass())) {
             throw new OutboxConfigurationException(
                     "The class " + type.eventClass().getName() + " is a JPA entity and an"
-                            + " outbox event. Publish a record of what others may know of the entity, not the entity.");
+                            + " outbox event. Publish a record with only the fields that consumers need.");
         }
         try {
             type.about("id").build();
@@ -155,7 +155,7 @@ record EventType(
     private byte[] serialize(Object event, PayloadSerializer serializer) {
         if (isEntity(event.getClass())) {
             throw new OutboxPayloadException("An event of type " + type + " is a JPA entity, "
-                    + event.getClass().getName() + ". Publish a record of what others may know of it.");
+                    + event.getClass().getName() + ". Publish a record with only the fields that consumers need.");
         }
         try {
             return serializer.serialize(event);

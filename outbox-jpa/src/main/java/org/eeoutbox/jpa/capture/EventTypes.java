@@ -58,8 +58,8 @@ final class EventTypes {
                 most.stream().filter(type -> !type.eventClass().isInterface()).toList();
         List<EventType> chosen = classes.isEmpty() ? most : classes;
         if (chosen.size() > 1) {
-            throw new OutboxMessageException("The event class " + eventClass.getName() + " has several outbox event"
-                    + " types above it and none is nearer: "
+            throw new OutboxMessageException("The event class " + eventClass.getName()
+                    + " inherits from several outbox event types, and none is the most specific: "
                     + chosen.stream().map(type -> type.eventClass().getName()).toList()
                     + ". Mark the class itself.");
         }

@@ -23,7 +23,7 @@ final class RefusedEvents implements Rejections {
     OutboxException add(OutboxException refusal) {
         Reason reason = reason(refusal);
         count(reason, 1).forEach(listener -> listener.accept(reason));
-        LOG.log(System.Logger.Level.WARNING, "OUTBOX-101 Refused an event: {0}", refusal.getMessage());
+        LOG.log(System.Logger.Level.WARNING, "OUTBOX-101 Rejected an event: {0}", refusal.getMessage());
         return refusal;
     }
 

@@ -69,7 +69,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
             registry.setRollbackOnly();
             throw new OutboxTransactionRequiredException(
                     "The event " + event.message().type()
-                            + " was fired when its transaction had all but committed. The transaction is rolled back;"
+                            + " was fired too late in its transaction's commit. The transaction is rolled back;"
                             + " fire the event before the commit begins.");
         }
         events.add(event);
@@ -122,7 +122,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         do {
             if (++round > MOST_ROUNDS) {
                 throw new OutboxCaptureException("Each flush of the transaction fires further outbox events; after "
-                        + MOST_ROUNDS + " rounds the outbox gave up. Look at entity listeners that fire events.");
+                        + MOST_ROUNDS + " rounds the outbox stopped. Check entity listeners that fire events.");
             }
             before = events.size();
             em.flush();

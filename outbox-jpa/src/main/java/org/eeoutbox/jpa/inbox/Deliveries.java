@@ -70,10 +70,10 @@ final class Deliveries implements InboxCounts {
     private static String describe(ReceivedEvent event, String consumer, Arrival arrival) {
         String what =
                 switch (arrival) {
-                    case GAP -> "comes before its predecessor, number " + previous(event);
-                    case INVERSION -> "comes after later ones that have been processed";
-                    case REPEAT -> "comes again and is skipped";
-                    case LATE_DUPLICATE -> "comes again after later ones and is skipped";
+                    case GAP -> "arrived before its predecessor, number " + previous(event);
+                    case INVERSION -> "arrived after its successors were processed";
+                    case REPEAT -> "is a duplicate and is skipped";
+                    case LATE_DUPLICATE -> "is a late duplicate and is skipped";
                     case UNORDERED_DUPLICATE, IN_ORDER -> "has been processed before and is skipped";
                 };
         String number = event.position()

@@ -78,8 +78,7 @@ final class IdempotentMethod {
     private static void checkInterception(Method method) {
         int hidden = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL);
         if (hidden != 0) {
-            throw problem(
-                    method, "is " + Modifier.toString(hidden) + ", so the inbox would never be asked. Remove that");
+            throw problem(method, "is " + Modifier.toString(hidden) + ", so the inbox would be bypassed. Remove that");
         }
     }
 
@@ -138,8 +137,8 @@ final class IdempotentMethod {
                     "returns " + type.getSimpleName()
                             + (takesMessage()
                                     ? ". With a Message return a CompletionStage<Void>"
-                                    : ", of which there is none for a duplicate, or which is complete after the"
-                                            + " transaction only. Return nothing"
+                                    : ", which has no value for a duplicate, or completes only after the transaction."
+                                            + " Return nothing"
                                             + (channels().isEmpty() ? " or an Optional" : "")));
         }
     }
@@ -149,7 +148,7 @@ final class IdempotentMethod {
             refuse(TRANSACTIONAL, "so messages would be acknowledged before their transactions end. Remove that");
             refuse(
                     RETRY,
-                    "which never hears of a failure, since the message is rejected. Take the payload or the"
+                    "which never sees a failure, since the message is nacked. Take the payload or the"
                             + " connector's record instead of a Message");
         }
         if (!channels().isEmpty() && isMarked(ASYNCHRONOUS)) {
@@ -189,7 +188,7 @@ final class IdempotentMethod {
         try {
             return String.valueOf(annotation.annotationType().getMethod("value").invoke(annotation));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("An annotation has lost its value: " + annotation, e);
+            throw new IllegalStateException("Cannot read an annotation's value: " + annotation, e);
         }
     }
 
@@ -274,9 +273,8 @@ final class IdempotentMethod {
     }
 
     static OutboxMessageException withoutId(Method method) {
-        return new OutboxMessageException(
-                "An event came without an id to "
-                        + method.getDeclaringClass().getName() + "." + method.getName()
-                        + ", so nobody can tell whether it has come before. Let its producer send CloudEvents attributes (ce_id).");
+        return new OutboxMessageException("An event without an id was delivered to "
+                + method.getDeclaringClass().getName() + "." + method.getName()
+                + ", so duplicates cannot be detected. Let its producer send CloudEvents attributes (ce_id).");
     }
 }

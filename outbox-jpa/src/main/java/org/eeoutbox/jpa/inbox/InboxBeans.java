@@ -36,7 +36,7 @@ public class InboxBeans {
         try {
             inbox.prepare();
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The inbox cannot be made yet.", e);
+            LOG.log(System.Logger.Level.DEBUG, "The inbox is not available yet.", e);
         }
     }
 

@@ -121,8 +121,8 @@ public class InboxExtension implements Extension {
                 IdempotentMethod owner = owners.put(method.consumer() + '\n' + channel, method);
                 if (owner != null) {
                     throw new OutboxConfigurationException("The methods " + name(owner) + " and " + name(method)
-                            + " are both @Idempotent(\"" + method.consumer() + "\"): of each event one of them would"
-                            + " see nothing. Give them different names.");
+                            + " are both @Idempotent(\"" + method.consumer()
+                            + "\"): only one of them would process each event. Give them different names.");
                 }
             }
         }

@@ -52,7 +52,7 @@ public class TransactionalInbox implements Inbox {
     @Override
     public <E extends Exception> Outcome process(ReceivedEvent event, String consumer, Work<E> work) throws E {
         if (consumer.isBlank() || consumer.length() > MAX_CONSUMER) {
-            throw new OutboxMessageException("'" + consumer + "' is no name of a consumer: it must have 1 to "
+            throw new OutboxMessageException("'" + consumer + "' is not a valid consumer name: it must have 1 to "
                     + MAX_CONSUMER + " characters that are not all blank.");
         }
         Delivery<E> delivery = new Delivery<>(event, consumer, work);
@@ -64,7 +64,7 @@ public class TransactionalInbox implements Inbox {
             if (status == Status.STATUS_ACTIVE) {
                 return inTransaction(delivery);
             }
-            throw new OutboxTransactionRequiredException("The event " + event.id() + " came to the consumer '"
+            throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
                     + consumer + "' in a transaction that cannot commit (status " + status
                     + "). Process it in another one.");
         } catch (OutboxOrderException e) {
@@ -153,8 +153,9 @@ public class TransactionalInbox implements Inbox {
             delivery.work().run();
             if (registry.getRollbackOnly()) {
                 throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
-                        + "' has marked its transaction for rollback and said nothing, so event "
-                        + delivery.event().id() + " has had no effect and has to come again. Let exceptions out, or"
+                        + "' has marked its transaction for rollback without throwing, so event "
+                        + delivery.event().id()
+                        + " has had no effect and must be redelivered. Let exceptions propagate, or"
                         + " do what may fail in a transaction of its own.");
             }
             registry.registerInterposedSynchronization(
@@ -175,8 +176,8 @@ public class TransactionalInbox implements Inbox {
                     event.position().filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE));
         } catch (PersistenceException e) {
             throw new OutboxStoreException(
-                    "The inbox could not take note of event " + event.id() + " for the consumer '" + delivery.consumer()
-                            + "'; the transaction is rolled back and the event comes again. See the cause.",
+                    "The inbox could not record event " + event.id() + " for the consumer '" + delivery.consumer()
+                            + "'; the transaction is rolled back and the event must be redelivered. See the cause.",
                     e);
         }
     }

@@ -105,7 +105,7 @@ public final class JdbcOutboxStore implements OutboxStore {
                         deserted);
             }
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "The channels of others cannot be seen.", e);
+            LOG.log(System.Logger.Level.DEBUG, "Could not check for events of other channels.", e);
         }
     }
 
@@ -120,7 +120,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         try (Connection connection = connections.pool().getConnection()) {
             return new LinkedHashSet<>(reader().pending(context.on(connection), channels));
         } catch (SQLException e) {
-            throw failed("look for pending events", e);
+            throw failed("poll for pending events", e);
         }
     }
 

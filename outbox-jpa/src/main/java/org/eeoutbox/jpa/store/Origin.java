@@ -38,8 +38,8 @@ record Origin(Dialect dialect, TableNames names, String address, Made made) {
     void requireSame(Connection relay) throws SQLException {
         if (!address(relay).equals(address) && !isSame(relay)) {
             throw new OutboxConfigurationException(
-                    "outbox.relay.datasource leads to another outbox than the persistence"
-                            + " unit's data source, or to none: events would be stored in one place and looked for in another."
+                    "outbox.relay.datasource points to a different outbox than the persistence"
+                            + " unit's data source, or to none: events would be stored in one place and polled in another."
                             + " Name a data source of the same database, or leave the key out.");
         }
     }

@@ -200,9 +200,9 @@ public final class Schema {
 
     private String otherwise() {
         return mode == Mode.AWAIT
-                ? "; the outbox waits for that (outbox.schema=await)."
-                : ", or set outbox.schema=create for development, or outbox.schema=await if the application does that when"
-                        + " it starts.";
+                ? "; the outbox waits for the migration (outbox.schema=await)."
+                : ", or set outbox.schema=create for development, or outbox.schema=await if the"
+                        + " application migrates at startup.";
     }
 
     /**

@@ -75,7 +75,7 @@ final class ShardNumbers {
                     sql.first(row -> row.getInt(1), query, channel, shards).orElse(0);
             if (highest >= shards) {
                 return Optional.of("The channel '" + channel + "' has events in shard " + highest
-                        + ", and outbox.shards is " + shards + ", so no relay looks for them. Set outbox.shards"
+                        + ", and outbox.shards is " + shards + ", so no relay polls them. Set outbox.shards"
                         + " to the number of the node that has stored them, on all nodes.");
             }
         }

@@ -118,8 +118,8 @@ public class StoreBeans {
             @Any Instance<PublishedArchive> archives) {
         if (config.retention().published().isZero() && !archives.isUnsatisfied()) {
             throw new OutboxConfigurationException("There is a bean of type " + PublishedArchive.class.getName()
-                    + ", and 'outbox.retention' is PT0S, so that it would never get an event. Give events some time in the"
-                    + " history, such as PT1H, or remove the bean.");
+                    + ", and 'outbox.retention' is PT0S, so it would never receive an event. Set a"
+                    + " retention such as PT1H, or remove the bean.");
         }
         try {
             schema.requireShards(config.channels(), config.shards(), relaySource(config));

@@ -106,7 +106,7 @@ class MappedEventTypeTest {
     @Test
     void aClassThatCannotBeAnEventIsRefused() {
         refused("com.acme.Nowhere", Map.of("aggregate-id", "id"), "cannot load");
-        refused("java.lang.Object", Map.of("aggregate-id", "id"), "every event");
+        refused("java.lang.Object", Map.of("aggregate-id", "id"), "every CDI event");
         refused(AnEntity.class.getName(), Map.of("aggregate-id", "id"), "JPA entity");
         refused(Marked.class.getName(), Map.of("aggregate-id", "id"), "Remove one of the two");
     }

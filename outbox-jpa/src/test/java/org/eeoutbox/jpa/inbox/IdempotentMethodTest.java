@@ -140,19 +140,19 @@ class IdempotentMethodTest {
             payload  | has no parameter from which the event's id can be got
             number   | has an @EventId of type long. Make it a String or a UUID
             blank    | has the consumer name ' '. Give it one
-            text     | returns String, of which there is none for a duplicate
-            optional | returns Optional, of which there is none for a duplicate
-            late     | returns CompletionStage, of which there is none for a duplicate, or which is complete after
+            text     | returns String, which has no value for a duplicate
+            optional | returns Optional, which has no value for a duplicate
+            late     | returns CompletionStage, which has no value for a duplicate, or completes only after
             nothing  | returns void. With a Message return a CompletionStage<Void>
             early    | has @Acknowledgment(PRE_PROCESSING), so events may be lost
             never    | has @Acknowledgment(NONE), so events may be lost
             sends    | is @Outgoing, and what it sends is not part of its transaction
             elsewhere | is @Asynchronous, so events would be acknowledged before their transactions end
             within   | takes a Message and is @Transactional, so messages would be acknowledged before
-            again    | takes a Message and is @Retry, which never hears of a failure
+            again    | takes a Message and is @Retry, which never sees a failure
             both     | takes a Message and other parameters
-            hidden   | is private, so the inbox would never be asked
-            shared   | is static, so the inbox would never be asked
+            hidden   | is private, so the inbox would be bypassed
+            shared   | is static, so the inbox would be bypassed
             """)
     void isRefusedWithASentenceThatNamesTheCure(String name, String sentence) {
         assertThatThrownBy(() -> of(Refused.class, name))

@@ -483,7 +483,7 @@ abstract class OperationsContract {
         }
         assertThatThrownBy(() -> Intent.because("  "))
                 .isInstanceOf(OutboxOperationException.class)
-                .hasMessageContaining("say why");
+                .hasMessageContaining("give a reason");
     }
 
     @Test

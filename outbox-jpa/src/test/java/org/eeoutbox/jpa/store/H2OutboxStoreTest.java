@@ -207,7 +207,7 @@ class H2OutboxStoreTest extends JdbcOutboxStoreContract {
             new Schema(another, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
             assertThatThrownBy(() -> store.open(Set.of("orders")))
                     .isInstanceOf(OutboxConfigurationException.class)
-                    .hasMessageContaining("outbox.relay.datasource leads to another outbox");
+                    .hasMessageContaining("outbox.relay.datasource points to a different outbox");
         } finally {
             another.dispose();
         }

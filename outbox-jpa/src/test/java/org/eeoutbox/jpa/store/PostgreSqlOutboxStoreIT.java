@@ -110,7 +110,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
         OutboxStore store = new JdbcOutboxStore(copy, schema(), 8, true);
         assertThatThrownBy(() -> store.open(Set.of("orders")))
                 .isInstanceOf(OutboxConfigurationException.class)
-                .hasMessageContaining("outbox.relay.datasource leads to another outbox");
+                .hasMessageContaining("outbox.relay.datasource points to a different outbox");
     }
 
     @Test

@@ -57,7 +57,7 @@ abstract class ServerStoreContract extends JdbcOutboxStoreContract {
             OutboxStore store = new JdbcOutboxStore(h2, schema(), 8, true);
             assertThatThrownBy(() -> store.open(Set.of("orders")))
                     .isInstanceOf(OutboxConfigurationException.class)
-                    .hasMessageContaining("outbox.relay.datasource leads to another outbox");
+                    .hasMessageContaining("outbox.relay.datasource points to a different outbox");
         } finally {
             h2.dispose();
         }

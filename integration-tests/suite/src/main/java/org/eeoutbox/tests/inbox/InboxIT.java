@@ -369,7 +369,7 @@ class InboxIT {
         long failed = counts.count("messages", Kind.FAILED);
         billing.message(nameless).toCompletableFuture().get();
         assertThat(counts.count("messages", Kind.FAILED)).isEqualTo(failed + 1);
-        assertThat(told).singleElement().asString().contains("came without an id");
+        assertThat(told).singleElement().asString().contains("without an id was delivered");
     }
 
     /** As that of an EJB, which would end after the message was acknowledged. */
@@ -405,7 +405,7 @@ class InboxIT {
         billing.strict(event(aggregate, 1, 0));
         assertThatThrownBy(() -> billing.strict(event(aggregate, 3, 2)))
                 .isInstanceOf(OutboxOrderException.class)
-                .hasMessageContaining("comes before its predecessor, number 2");
+                .hasMessageContaining("arrived before its predecessor, number 2");
         billing.strict(event(aggregate, 2, 1));
         billing.strict(event(aggregate, 3, 2));
         billing.strict(event(aggregate, 1, 0));

@@ -57,7 +57,7 @@ public final class MariaDbDialect extends InnoDbDialect {
         String enabled = "SHOW SESSION VARIABLES WHERE variable_name = 'innodb_snapshot_isolation' AND value = 'ON'";
         return Sql.verbatim(connection).exists(enabled)
                 ? Optional.of("The application's connections run at REPEATABLE READ with innodb_snapshot_isolation:"
-                        + " of transactions that fire for one aggregate at the same time all but one are rolled"
+                        + " if concurrent transactions fire events for one aggregate, all but one are rolled"
                         + " back (error 1020). Set the pool's isolation level to READ COMMITTED.")
                 : Optional.empty();
     }

@@ -30,7 +30,7 @@ public final class MySqlDialect extends InnoDbDialect {
     @Override
     public void requireSupported(DatabaseMetaData data) throws SQLException {
         if (data.getDatabaseProductVersion().contains("MariaDB")) {
-            throw new OutboxConfigurationException("The data source leads to MariaDB, but its driver reports MySQL."
+            throw new OutboxConfigurationException("The data source points to MariaDB, but its driver reports MySQL."
                     + " Use MariaDB's own driver, without useMysqlMetadata.");
         }
         super.requireSupported(data);

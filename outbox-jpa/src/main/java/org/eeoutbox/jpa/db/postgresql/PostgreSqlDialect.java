@@ -77,9 +77,10 @@ public final class PostgreSqlDialect implements Dialect {
         if (connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
             return Optional.empty();
         }
-        return Optional.of("The application's connections run at REPEATABLE READ or SERIALIZABLE: of transactions that"
-                + " fire for one aggregate at the same time all but one are rolled back (SQLState 40001). Set the pool's"
-                + " isolation level to READ COMMITTED, or try such transactions again.");
+        return Optional.of("The application's connections run at REPEATABLE READ or SERIALIZABLE: if"
+                + " concurrent transactions fire events for one aggregate, all but one are rolled"
+                + " back (SQLState 40001). Set the pool's isolation level to READ COMMITTED, or"
+                + " retry such transactions.");
     }
 
     @Override

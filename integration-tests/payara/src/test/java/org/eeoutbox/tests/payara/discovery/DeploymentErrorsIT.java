@@ -124,15 +124,15 @@ class DeploymentErrorsIT {
             classes    | Faults$WithTwoIds has several @AggregateId: one, two
             classes    | Faults$WithDouble is a double. Use a text
             classes    | 'com.acme.Nowhere'
-            consumers  | FaultyConsumers.hidden is private, so the inbox would never be asked
-            consumers  | are both @Idempotent("one"): of each event one of them would see nothing
+            consumers  | FaultyConsumers.hidden is private, so the inbox would be bypassed
+            consumers  | are both @Idempotent("one"): only one of them would process each event
             noid       | BodyOnlyConsumer.on gets no event id from smallrye-kafka on channel 'in'
             sensitive  | Secret.iban is marked @Sensitive, and nothing protects it. Set 'outbox.payload.keys'
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
             tables     | The database lacks outbox_schema, outbox_event,
             index      | The database lacks outbox_event_claim. Create them as defined in META-INF/outbox/ddl
-            source     | outbox.relay.datasource leads to another outbox than the persistence unit's data source, or to none
+            source     | outbox.relay.datasource points to a different outbox than the persistence unit's data source, or to none
             older      | The outbox tables have schema version 1; this release needs 2
             shards     | The channel 'orders' has 4 shards in the database, and outbox.shards is 8
             noslot     | 'outbox.external.slot' is ''; with 'outbox.relay=external' it must be the name of the replication slot

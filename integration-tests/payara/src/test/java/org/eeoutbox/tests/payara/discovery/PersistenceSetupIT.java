@@ -95,7 +95,7 @@ class PersistenceSetupIT {
     @Test
     void aRefusedEventIsCountedAndLogged() {
         assertThat(server.get("plain/setup?how=rejected")).isEqualTo("counted 1");
-        assertThat(server.log()).contains("OUTBOX-101 Refused an event: The event record was fired without a");
+        assertThat(server.log()).contains("OUTBOX-101 Rejected an event: The event record was fired without a");
     }
 
     private static WebArchive war(String dataSource, String units, String webXml) {
