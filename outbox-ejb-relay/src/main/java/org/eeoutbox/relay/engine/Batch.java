@@ -259,6 +259,6 @@ final class Batch {
     /** A claim that read busy chains only would read the same rows again. */
     boolean hasMoreWork() {
         boolean allSkipped = skipped > 0 && skipped == readEvents;
-        return !allSkipped && (moreRows || count(SendState.QUEUED) > 0 || hasAbandoned());
+        return !allSkipped && (moreRows || count(SendState.QUEUED) + count(SendState.ABORTED) > 0 || hasAbandoned());
     }
 }

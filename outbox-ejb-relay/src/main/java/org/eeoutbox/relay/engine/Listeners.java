@@ -59,6 +59,11 @@ final class Listeners implements RelayListener {
     }
 
     @Override
+    public void aborted(OutboxEvent event) {
+        tell(listener -> listener.aborted(event));
+    }
+
+    @Override
     public void failed(OutboxEvent event, Throwable cause) {
         tell(listener -> listener.failed(event, cause));
     }

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.engine;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.OutboxEvent;
 
@@ -19,6 +20,23 @@ public interface Publisher {
     /** Like {@link #publish}, for an intended duplicate that the broker must not drop. */
     default CompletionStage<Void> replay(OutboxEvent event) {
         return publish(event);
+    }
+
+    /** Whether {@link #publishAll} works on a channel; the same at every call. */
+    default boolean pipelines(String channel) {
+        return false;
+    }
+
+    /**
+     * Begins to send several events of one shard. The broker must store an ordered event only after all earlier ones of its
+     * aggregate in this list. An event that is given up because of another fails with {@link
+     * org.eeoutbox.spi.broker.SendAbortedException}.
+     *
+     * @param events not empty, and no replays
+     * @return a stage for each event, as from {@link #publish}; they may complete in any order
+     */
+    default List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
+        throw new UnsupportedOperationException("This publisher does not pipeline.");
     }
 
     /** Lets the publisher inspect its clients. Called with each {@link Relay#heartbeat}, by one thread at a time. */

@@ -65,6 +65,13 @@ public interface RelayListener {
     default void failed(OutboxEvent event, Throwable cause) {}
 
     /**
+     * A send was given up because another event of its pipeline failed. The event will be sent again.
+     *
+     * @param event which
+     */
+    default void aborted(OutboxEvent event) {}
+
+    /**
      * An event waits for its next attempt, its aggregate with it.
      *
      * @param event which

@@ -26,6 +26,9 @@ final class Send implements BiConsumer<Void, Throwable> {
     /** The next event of the same aggregate, sent after this one is confirmed. */
     Send successor;
 
+    /** Set instead of the successor if the aggregate's events were sent together. */
+    Pipeline pipeline;
+
     long sentAt;
 
     /** How many events the channel had confirmed by then. */

@@ -130,7 +130,8 @@ final class SendLedger {
 
     private void requeue(Batch batch) {
         Shard shard = batch.shard;
-        if (batch.count(SendState.UNAVAILABLE) > 0 || (batch.hasAbandoned() && !batch.hasAcks())) {
+        boolean fruitless = (batch.hasAbandoned() || batch.count(SendState.ABORTED) > 0) && !batch.hasAcks();
+        if (batch.count(SendState.UNAVAILABLE) > 0 || fruitless) {
             channel.queue().delay(shard, now() + relay.backoff().after(++shard.failures));
         } else if (shard.refusals > 0) {
             channel.queue().delay(shard, now() + lockBackoff.after(shard.refusals));

@@ -20,13 +20,15 @@ enum SendState {
     /** Final: nacked for an unknown reason. The row stays pending, and no attempt is counted. */
     SUSPECTED,
     /** Final: the channel failed or the send timed out. The row stays pending, and no attempt is counted. */
-    UNAVAILABLE;
+    UNAVAILABLE,
+    /** Final: another event of the pipeline failed. The row stays pending, and nothing is blamed. */
+    ABORTED;
 
     boolean mayFollow(SendState previous) {
         return switch (this) {
             case QUEUED -> false;
             case SENT -> previous == QUEUED;
-            case ACKED, SUSPECTED, UNAVAILABLE -> previous == SENT;
+            case ACKED, SUSPECTED, UNAVAILABLE, ABORTED -> previous == SENT;
             case FAILED -> previous == SENT || previous == QUEUED;
             case PUBLISHED -> previous == ACKED;
             case PARKED -> previous == FAILED;

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.engine;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -7,6 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.broker.SendAbortedException;
 
 /** Sends the events of one worker and takes the answers. Used by its thread alone; answers reach it through the mailbox. */
 final class Sender {
@@ -23,6 +25,7 @@ final class Sender {
     private final SendLedger ledger;
     private final long timeoutNanos;
     private final boolean local;
+    private final boolean pipelines;
     private long deadline;
     private long acks;
 
@@ -33,6 +36,7 @@ final class Sender {
         this.ledger = ledger;
         this.mailbox = mailbox;
         this.local = relay.publisher().isLocal(channel.name());
+        this.pipelines = relay.publisher().pipelines(channel.name());
         this.timeoutNanos = relay.config().sendTimeout().toNanos();
     }
 
@@ -55,14 +59,48 @@ final class Sender {
         return oldest == null ? Long.MAX_VALUE : timeoutNanos - (now - oldest.sentAt);
     }
 
-    /** Sends the first event of each chain; every further one follows its predecessor's ack. */
+    /** Sends whole chains if the channel pipelines. Otherwise each event follows its predecessor's ack. */
     void start(Batch batch, List<Claimed> events, Set<Chain> busy, int limit) {
         List<Send> heads =
                 batch.load(events, busy, limit, relay.failures(), event -> new Send(event, batch, mailbox, clock));
         relay.listeners().claimed(batch.shard.id, events.size());
         channel.throttle().spend(batch.sendable(), clock.getAsLong());
-        heads.forEach(this::offer);
-        sendNext(batch);
+        if (pipelines && !batch.shard.stepwise && !channel.inTrouble()) {
+            sendAll(batch, heads);
+        } else if (!heads.isEmpty()) {
+            batch.shard.stepwise = false;
+            heads.forEach(this::offer);
+            sendNext(batch);
+        }
+    }
+
+    private void sendAll(Batch batch, List<Send> heads) {
+        List<Send> sends = new ArrayList<>(batch.sendable());
+        for (Send head : heads) {
+            if (head.claimed.isReplay()) {
+                send(head);
+            } else {
+                Pipeline.unroll(head, sends);
+            }
+        }
+        long now = clock.getAsLong();
+        if (sends.isEmpty() || !maySend(batch, now)) {
+            return;
+        }
+        sends.forEach(send -> markSent(send, now));
+        try {
+            List<CompletionStage<Void>> results = relay.publisher()
+                    .publishAll(sends.stream().map(send -> send.event).toList());
+            for (int i = 0; i < sends.size(); i++) {
+                results.get(i).whenComplete(sends.get(i));
+            }
+        } catch (VirtualMachineError e) {
+            throw e;
+        } catch (Throwable e) {
+            // It names no event. Sent one by one, the event that causes it fails alone.
+            relay.listeners().workerFailed(channel.name(), e);
+            sends.forEach(send -> send.accept(null, new SendAbortedException()));
+        }
     }
 
     private void offer(Send send) {
@@ -82,15 +120,23 @@ final class Sender {
         }
     }
 
-    private void send(Send send) {
-        long now = clock.getAsLong();
-        if (relay.stop().requested() || send.batch.phase() != Batch.Phase.CLAIMED || untilWindowEnds(now) <= 0) {
-            return;
-        }
+    private boolean maySend(Batch batch, long now) {
+        return !relay.stop().requested() && batch.phase() == Batch.Phase.CLAIMED && untilWindowEnds(now) > 0;
+    }
+
+    private void markSent(Send send, long now) {
         send.sentAt = now;
         send.confirmedBefore = channel.suspects().confirmations();
         send.batch.move(send, SendState.SENT);
         relay.listeners().sent(send.event);
+    }
+
+    private void send(Send send) {
+        long now = clock.getAsLong();
+        if (!maySend(send.batch, now)) {
+            return;
+        }
+        markSent(send, now);
         try {
             CompletionStage<Void> answer = send.claimed.isReplay()
                     ? relay.publisher().replay(send.event)
@@ -128,17 +174,27 @@ final class Sender {
     private void answered(Send send) {
         Throwable failure = send.failure();
         if (send.state() != SendState.SENT) {
-            // It has timed out, and a later claim may have sent the event again.
+            // It has timed out or was aborted, and a later claim may have sent the event again.
             if (failure == null) {
                 relay.listeners().ackedTooLate(send.event);
             } else if (NOT_THE_EVENTS.contains(relay.failures().sort(send.event, failure))) {
                 channel.suspects().excuse(send.event.id());
             }
-        } else if (failure == null) {
-            confirmed(send);
-        } else {
-            failed(send, failure, /* timedOut= */ false);
+        } else if (send.pipeline == null || !send.pipeline.defers(send)) {
+            Send next = send;
+            while (next != null && next.failure() == null) {
+                confirmed(next);
+                next = next.pipeline == null ? null : next.pipeline.advance();
+            }
+            if (next != null) {
+                failed(next, next.failure(), /* timedOut= */ false);
+            }
         }
+    }
+
+    private void abort(Send send) {
+        send.batch.move(send, SendState.ABORTED);
+        relay.listeners().aborted(send.event);
     }
 
     private void confirmed(Send send) {
@@ -156,6 +212,14 @@ final class Sender {
     }
 
     private void failed(Send send, Throwable cause, boolean timedOut) {
+        send.batch.shard.stepwise = true;
+        if (send.pipeline != null) {
+            send.pipeline.stop().forEach(this::abort);
+        }
+        if (cause instanceof SendAbortedException) {
+            abort(send);
+            return;
+        }
         relay.listeners().failed(send.event, cause);
         Failures failures = relay.failures();
         Trouble trouble = failures.sort(send.event, cause);

@@ -27,6 +27,9 @@ final class Shard {
     /** Claims in a row that found it held by another relay; for whoever has taken it. */
     int refusals;
 
+    /** After a failure, the next claim is not pipelined, which isolates the cause. Set by any worker. */
+    volatile boolean stepwise;
+
     Shard(ShardId id) {
         this.id = id;
     }

@@ -111,6 +111,11 @@ public final class ChannelStates implements RelayListener {
     }
 
     @Override
+    public void aborted(OutboxEvent event) {
+        states.get(event.channel()).unanswered.decrementAndGet();
+    }
+
+    @Override
     public void failed(OutboxEvent event, Throwable cause) {
         State state = states.get(event.channel());
         state.lastSendFailed = true;

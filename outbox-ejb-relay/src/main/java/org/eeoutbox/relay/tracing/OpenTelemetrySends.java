@@ -20,6 +20,7 @@ import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.SendAbortedException;
 
 /**
  * A span of each send, with a link to the span that created the event, by OpenTelemetry's semantic conventions for
@@ -95,6 +96,11 @@ final class OpenTelemetrySends implements RelayListener {
     }
 
     /** Without the exception, whose message may quote the payload. */
+    @Override
+    public void aborted(OutboxEvent event) {
+        failed(event, new SendAbortedException());
+    }
+
     @Override
     public void failed(OutboxEvent event, Throwable cause) {
         Span span = open.remove(event.id());
