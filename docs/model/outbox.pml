@@ -64,9 +64,11 @@ c_decl {
 #define PARK_LAST             13 /* a settlement parks after it has returned what was parked */
 #define COUNTER_NOT_LOCKED    14 /* writers of one aggregate do not wait for each other */
 #define OLDER_REPLACES_LEFT   15 /* an event that fails takes the place of a later one that was left out */
+#define NO_STOP_AT_ERROR      16 /* a pipeline continues after one of its events has failed */
 
 byte mutant;     /* 0: the protocol as it is */
 bool skipping;   /* the channel's policy: leave an event out that was given up, instead of holding its aggregate */
+bool pipelining; /* a claim may hand whole chains to the connector, which stores them in order up to the first error */
 byte maxAttempts;
 
 /* Budgets of what may go wrong or comes from outside. */
@@ -93,6 +95,7 @@ byte committed, delivered, leftOut;
 
 /* The broker: copies on their way whose sender no longer waits for them, and what consumers have seen last. */
 byte strays, strayPrev[MOST];
+byte strayAfter[MOST]; /* the strays ahead of it in its pipeline */
 byte lastSeen[3];
 
 /* What must never be. */
@@ -100,6 +103,7 @@ bool phantom, misordered, falseGap, hiddenGap, unconfirmed, lost, stuck;
 
 typedef Relay {
 	byte phase;
+	bool piped;     /* Sender.sendAll: every open event is with the connector */
 	byte open;      /* Batch: events of the chains without an answer, sent or not */
 	byte heads;     /* those of them that nothing stands before: the ones that may be on their way */
 	byte confirmed; /* Batch.published, unsettled */
@@ -161,9 +165,9 @@ proctype Broker()
 {
 end:
 	do
-#define ARRIVE(e) :: d_step { (strays & BIT(e)) -> \
+#define ARRIVE(e) :: d_step { (strays & BIT(e)) && !(strays & strayAfter[e]) -> \
 		printf("broker: event %d arrives late, previous sequence %d\n", e, strayPrev[e]); \
-		strays = strays & ~BIT(e); deliver(e, strayPrev[e]); strayPrev[e] = 0 }
+		strays = strays & ~BIT(e); deliver(e, strayPrev[e]); strayPrev[e] = 0; strayAfter[e] = 0 }
 	ARRIVE(0) ARRIVE(1) ARRIVE(2) ARRIVE(3) ARRIVE(4)
 	od
 }
@@ -391,6 +395,7 @@ inline tidy(r)
 	j = ME.open | ME.confirmed | ME.failed;
 	ME.waits = ME.waits & j; ME.replays = ME.replays & j; ME.afterLeft = ME.afterLeft & j;
 	ME.hopeless = ME.hopeless & ME.failed;
+	ME.piped = ME.piped && ME.open != 0;
 	if :: j == 0 && ME.phase == LATE -> ME.phase = IDLE :: else fi
 }
 
@@ -461,12 +466,27 @@ inline confirm(r, e)
 	deliver(e, ME.prev[e]);
 	ME.open = ME.open & ~BIT(e);
 	ME.confirmed = ME.confirmed | BIT(e);
-	if :: ME.phase == CLAIM -> findHeads(r) :: else -> ME.heads = ME.open fi
+	if :: ME.phase == CLAIM || ME.piped -> findHeads(r) :: else -> ME.heads = ME.open fi
 }
 
 #define UNDECIDED 0 /* Batch.undecided: the channel's fault, or not known whose */
 #define ATTEMPT   1 /* Failures.attempt: the event's fault */
 #define HOPELESS  2 /* the same, and no other attempt would help */
+
+/* The rest of an event's pipeline may still reach the broker, although nobody waits for it. */
+inline successorsStray(r, e)
+{
+	for (j : 0 .. MOST - 1) {
+		if
+		:: ME.piped && (ME.open & BIT(j)) && BEFORE(e, j) && !(strays & BIT(j)) ->
+			strays = strays | BIT(j); strayPrev[j] = ME.prev[j];
+			for (k : 0 .. MOST - 1) {
+				if :: (ME.open & BIT(k)) && BEFORE(k, j) -> strayAfter[j] = strayAfter[j] | BIT(k) :: else fi
+			}
+		:: else
+		fi
+	}
+}
 
 /* Sender.failed. The chain ends here. A copy of the event may still arrive, if the failure was a time-out. */
 inline fail(r, e, kind, stray)
@@ -474,6 +494,7 @@ inline fail(r, e, kind, stray)
 	failures--;
 	printf("relay %d: event %d fails (%d), a copy %d\n", r, e, kind, stray);
 	if :: stray -> strays = strays | BIT(e); strayPrev[e] = ME.prev[e] :: else fi;
+	if :: stray || mutant == NO_STOP_AT_ERROR -> successorsStray(r, e) :: else fi;
 	ME.open = ME.open & ~BIT(e);
 	if
 	:: agg[e] != 0 && mutant != NO_CHAIN ->
@@ -491,7 +512,7 @@ inline fail(r, e, kind, stray)
 		fi
 	:: else
 	fi;
-	if :: ME.phase == CLAIM -> findHeads(r) :: else -> ME.heads = ME.open fi;
+	if :: ME.phase == CLAIM || ME.piped -> findHeads(r) :: else -> ME.heads = ME.open fi;
 	tidy(r)
 }
 
@@ -501,7 +522,7 @@ inline close(r, kept)
 	ME.phase = LATE;
 	ME.parked = 0;
 	ME.open = kept;
-	ME.heads = kept;
+	if :: ME.piped -> findHeads(r) :: else -> ME.heads = kept fi;
 	tidy(r)
 }
 
@@ -537,6 +558,7 @@ end:
 		fi;
 #define MAY_BE_DUE(e) if :: DUE(e) -> due = due | BIT(e) :: limit != 0 || !DUE(e) fi;
 		MAY_BE_DUE(0) MAY_BE_DUE(1) MAY_BE_DUE(2) MAY_BE_DUE(3) MAY_BE_DUE(4)
+		if :: pipelining -> ME.piped = true :: true fi;
 		d_step { claim(r, due, limit); due = 0; limit = 0 } }
 
 	/* The broker's answer to a send, or none. */
@@ -550,7 +572,8 @@ end:
 	ANSWER(0) ANSWER(1) ANSWER(2) ANSWER(3) ANSWER(4)
 
 #define MAY_BE_SENT(e) if :: (ME.heads & BIT(e)) -> kept = kept | BIT(e) :: true fi;
-#define CHOOSE_SENT MAY_BE_SENT(0) MAY_BE_SENT(1) MAY_BE_SENT(2) MAY_BE_SENT(3) MAY_BE_SENT(4)
+#define CHOOSE_SENT if :: ME.piped -> kept = ME.open \
+	:: else -> MAY_BE_SENT(0) MAY_BE_SENT(1) MAY_BE_SENT(2) MAY_BE_SENT(3) MAY_BE_SENT(4) fi; skip;
 
 	/* JdbcClaim.settle, when all is answered or the hold is over. */
 	:: atomic { ME.phase == CLAIM && lock == r + 1 && (ME.open == 0 || stalls > 0) ->
@@ -604,7 +627,7 @@ end:
 #define CRASH_AND_STRAY(e) \
 	:: d_step { crashes > 0 && (ME.heads & BIT(e)) && !(strays & BIT(e)) -> \
 		printf("relay %d is killed, a copy of event %d is on its way\n", r, e); \
-		strays = strays | BIT(e); strayPrev[e] = ME.prev[e]; CRASH }
+		strays = strays | BIT(e); strayPrev[e] = ME.prev[e]; successorsStray(r, e); CRASH }
 	CRASH_AND_STRAY(0) CRASH_AND_STRAY(1) CRASH_AND_STRAY(2) CRASH_AND_STRAY(3) CRASH_AND_STRAY(4)
 	od
 }
@@ -679,6 +702,7 @@ init
 		c_code {
 			now.mutant = setting("MUTANT");
 			now.skipping = setting("SKIPPING");
+			now.pipelining = setting("PIPELINING");
 			now.maxAttempts = setting("ATTEMPTS");
 			now.rollbacks = setting("ROLLBACKS");
 			now.failures = setting("FAILURES");
