@@ -94,6 +94,11 @@ public class ClaimReader {
         return new Page<>(found, found.size() == rows);
     }
 
+    /** Names outbox_event in the FROM clause of a query that must use the claim index, even for a long range. */
+    public String eventsByIndex() {
+        return "outbox_event";
+    }
+
     /** Drops what was learned from earlier claims: after a failure the server may have lost its last changes. */
     public void reset() {}
 

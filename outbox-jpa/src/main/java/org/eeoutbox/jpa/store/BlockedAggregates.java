@@ -60,6 +60,11 @@ final class BlockedAggregates {
         return new BlockedAggregates(numberNow, found);
     }
 
+    boolean holds(Key aggregate) {
+        Block block = blocks.get(aggregate);
+        return block != null && block.held();
+    }
+
     /** What stands before the ordered events of an aggregate; {@code null} if nothing does. */
     Block of(Key aggregate) {
         return blocks.get(aggregate);

@@ -3,13 +3,17 @@ package org.eeoutbox.jpa.store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.BlockedAggregates.Key;
@@ -32,6 +36,7 @@ public final class EventTable {
      * @param reason why it waits; {@code null} if it is in outbox_event
      * @param availableAt until when; {@code null} if it is in outbox_event
      * @param block what stands before it in its aggregate; {@code null} if nothing does
+     * @param ahead whether it was claimed ahead of its turn, far from the head of its shard
      */
     record Row(
             OutboxEvent event,
@@ -40,7 +45,8 @@ public final class EventTable {
             Optional<RowFault> fault,
             String reason,
             Instant availableAt,
-            Block block)
+            Block block,
+            boolean ahead)
             implements Claimed {
 
         /** It has to wait for another event of its aggregate. */
@@ -51,6 +57,13 @@ public final class EventTable {
         /** The event before it was left out, so that outbox_blocked names its predecessor. */
         boolean afterLeftOut() {
             return block != null && block.isLeftOutBefore(event.sequence());
+        }
+
+        /** outbox_blocked lists an earlier event as skipped, not necessarily the one just before. */
+        boolean followsSkip() {
+            return block != null
+                    && !block.held()
+                    && block.sequence() < event.sequence().orElseThrow();
         }
 
         boolean isWaiting() {
@@ -67,7 +80,11 @@ public final class EventTable {
 
         /** The same event after a move; without a reason, to outbox_event. */
         Row withReason(String other) {
-            return new Row(event, aggregate, attempts, fault, other, availableAt, block);
+            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead);
+        }
+
+        Row asAhead() {
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true);
         }
 
         @Override
@@ -86,6 +103,14 @@ public final class EventTable {
     }
 
     private EventTable() {}
+
+    /** Selects rows of one table. Rows that lie far apart go by id, as a range of positions could span the backlog. */
+    static Where select(Sql sql, Dialect dialect, ShardId shard, List<Row> rows) throws SQLException {
+        List<OutboxEvent> events = rows.stream().map(Row::event).toList();
+        return rows.stream().anyMatch(row -> row.isWaiting() || row.ahead())
+                ? dialect.byIds(sql, events)
+                : dialect.inShard(sql, shard, events);
+    }
 
     static Row read(Syntax dialect, ResultSet row, ShardId shard, BlockedAggregates blocked) throws SQLException {
         OptionalLong sequence = optionalLong(row, "sequence");
@@ -122,7 +147,7 @@ public final class EventTable {
                 row.getLong("position"));
         String reason = row.getString("reason");
         Instant availableAt = reason == null ? null : dialect.instant(row, row.findColumn("available_at"));
-        return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block);
+        return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block, false);
     }
 
     public static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {

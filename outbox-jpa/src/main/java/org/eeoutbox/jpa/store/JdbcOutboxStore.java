@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final int shards;
     private final boolean history;
     private final Map<ShardId, BlockedAggregates> blocked;
+    private final Map<ShardId, FairReader> backlogs;
     private final AtomicReference<ClaimReader> reader;
 
     /**
@@ -55,6 +57,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.shards = shards;
         this.history = history;
         this.blocked = new ConcurrentHashMap<>();
+        this.backlogs = new ConcurrentHashMap<>();
         this.reader = new AtomicReference<>();
     }
 
@@ -64,6 +67,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.shards = shared.shards;
         this.history = shared.history;
         this.blocked = shared.blocked;
+        this.backlogs = shared.backlogs;
         this.reader = shared.reader;
     }
 
@@ -194,6 +198,7 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     private OutboxStoreException failed(String what, SQLException e) {
         Optional.ofNullable(reader.get()).ifPresent(ClaimReader::reset);
+        backlogs.clear();
         return new OutboxStoreException("The relay could not " + what + SqlErrors.describe(e), e);
     }
 
@@ -247,8 +252,12 @@ public final class JdbcOutboxStore implements OutboxStore {
                 more = true;
                 return;
             }
-            Sql.Mapper<Row> mapper = row -> EventTable.read(sql.syntax(), row, shard, blocked);
-            ClaimReader.Page<Row> page = reader().events(sql, lock, most, mostBytes, mapper);
+            // Removed while in use: a failed read discards it, and a thread that has lost its lock does not share it.
+            FairReader backlog = Objects.requireNonNullElseGet(backlogs.remove(shard), () -> new FairReader(reader()));
+            ClaimReader.Page<Row> page = backlog.events(sql, lock, blocked, most, mostBytes);
+            if (page.more()) {
+                backlogs.put(shard, backlog);
+            }
             for (Row row : page.rows()) {
                 if (row.isHeld()) {
                     parked.add(row.event());

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
@@ -41,27 +40,26 @@ final class LateAnswers {
     private final Set<UUID> pending = new HashSet<>();
 
     LateAnswers(Sql sql, Dialect dialect, ShardId shard, Outcome outcome) throws SQLException {
-        List<OutboxEvent> wereWaiting = events(outcome, Row::isWaiting);
-        List<OutboxEvent> mayBePending = events(outcome, row -> !row.isWaiting() || row.isParked());
+        List<Row> wereWaiting = rows(outcome, Row::isWaiting);
+        List<Row> mayBePending = rows(outcome, row -> !row.isWaiting() || row.isParked());
         if (!wereWaiting.isEmpty()) {
-            Where where = dialect.byIds(sql, wereWaiting);
+            Where where = EventTable.select(sql, dialect, shard, wereWaiting);
             Sql.Mapper<Row> mapper = row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
             sql.list(mapper, READ + where.text(), where.parameters())
                     .forEach(row -> waiting.put(row.event().id(), row));
         }
         if (!mayBePending.isEmpty()) {
-            Where where = dialect.inShard(sql, shard, mayBePending);
+            Where where = EventTable.select(sql, dialect, shard, mayBePending);
             String query = "SELECT id FROM outbox_event" + where.text();
             pending.addAll(sql.list(row -> dialect.uuid(row, 1), query, where.parameters()));
         }
     }
 
-    private static List<OutboxEvent> events(Outcome outcome, Predicate<Row> filter) {
+    private static List<Row> rows(Outcome outcome, Predicate<Row> filter) {
         return Stream.concat(
                         outcome.published().stream(), outcome.failed().stream().map(Failed::claimed))
                 .map(Row.class::cast)
                 .filter(filter)
-                .map(Row::event)
                 .toList();
     }
 

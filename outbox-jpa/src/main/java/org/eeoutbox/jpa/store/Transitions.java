@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,7 @@ public final class Transitions {
         return !outcome.failed().isEmpty()
                 || outcome.published().stream()
                         .map(Row.class::cast)
-                        .anyMatch(row -> row.isWaiting() || row.afterLeftOut());
+                        .anyMatch(row -> row.isWaiting() || row.followsSkip());
     }
 
     /**
@@ -116,31 +117,35 @@ public final class Transitions {
     }
 
     private int publish(Collection<Claimed> acked, boolean history) throws SQLException {
-        List<OutboxEvent> pending = new ArrayList<>();
-        List<OutboxEvent> waiting = new ArrayList<>();
+        List<Row> pending = new ArrayList<>();
+        List<Row> waiting = new ArrayList<>();
+        Set<BlockedAggregates.Key> pastSkip = new HashSet<>();
         int found = 0;
         for (Claimed claimed : acked) {
             Row row = (Row) claimed;
-            if (row.afterLeftOut()) {
-                found += remove(table(row), columns(row), List.of(row.event()), history);
+            // The direct successor may have been acked late, by a relay that knew nothing of the skip.
+            if (row.followsSkip() && pastSkip.add(row.aggregate())) {
                 blocked.forgetSkippedBefore(row);
+            }
+            if (row.afterLeftOut()) {
+                found += remove(table(row), columns(row), List.of(row), history);
             } else if (row.isWaiting()) {
-                waiting.add(row.event());
+                waiting.add(row);
                 if (row.isOrdered() && !row.isParked() && blocked.unblock(row)) {
                     unblocked.add(row.aggregate());
                 }
             } else {
-                pending.add(row.event());
+                pending.add(row);
             }
         }
         return found + remove(WAITING, ALL, waiting, history) + remove(PENDING, ALL, pending, history);
     }
 
-    private int remove(String table, String columns, List<OutboxEvent> events, boolean history) throws SQLException {
+    private int remove(String table, String columns, List<Row> events, boolean history) throws SQLException {
         if (events.isEmpty()) {
             return 0;
         }
-        Where where = table.equals(PENDING) ? dialect.inShard(sql, shard, events) : dialect.byIds(sql, events);
+        Where where = EventTable.select(sql, dialect, shard, events);
         return history ? dialect.moveToHistory(sql, table, columns, where) : dialect.delete(sql, table, where);
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Erasure, on every database. */
-abstract class ErasureContract extends LongQueueContract {
+abstract class ErasureContract extends FairnessContract {
 
     private static final String ID = "o'neil+%@example.org";
     private static final AggregateKey PERSON = new AggregateKey("orders", "order", ID);

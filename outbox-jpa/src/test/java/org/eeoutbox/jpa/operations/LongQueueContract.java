@@ -193,7 +193,7 @@ abstract class LongQueueContract {
         return claim.settle(Outcome.published(ack(claim.events())));
     }
 
-    private List<Claimed> ack(List<Claimed> events) {
+    List<Claimed> ack(List<Claimed> events) {
         events.forEach(event -> published.add(event.event()));
         return events;
     }

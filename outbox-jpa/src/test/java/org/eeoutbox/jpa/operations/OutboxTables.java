@@ -76,6 +76,22 @@ final class OutboxTables {
         return event;
     }
 
+    /** Inserts many events, with payloads of ten bytes, in the writer's transaction. */
+    void pending(Connection writer, List<Event> events) throws SQLException {
+        try (Statement statement = writer.createStatement()) {
+            for (int from = 0; from < events.size(); from += 1_000) {
+                List<String> rows = new ArrayList<>();
+                for (Event event : events.subList(from, Math.min(events.size(), from + 1_000))) {
+                    rows.add("('orders', " + SHARD + ", " + ++position + ", " + id() + ", 'order', '"
+                            + event.aggregateId()
+                            + "', 'order.placed', 1, " + event.sequence()
+                            + ", 'text/plain', NULL, '0123456789', CURRENT_TIMESTAMP)");
+                }
+                statement.execute("INSERT INTO outbox_event (" + COLUMNS + ") VALUES " + String.join(",", rows));
+            }
+        }
+    }
+
     Event retry(Event event, String availableAt, int attempts) throws SQLException {
         insert(
                 "outbox_waiting",

@@ -14,6 +14,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class InnoDbClaimReader extends ClaimReader {
 
+    @Override
+    public String eventsByIndex() {
+        return "outbox_event FORCE INDEX (outbox_event_claim)";
+    }
+
     /** Sums without the payloads, which would put the inner results on disk (500 events: 3 ms instead of 20). */
     @Override
     public String query(Source source) {
