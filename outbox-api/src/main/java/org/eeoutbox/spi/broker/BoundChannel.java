@@ -19,6 +19,16 @@ public interface BoundChannel {
     Object message(OutboxEvent event, CloudEventAttributes cloudEvent);
 
     /**
+     * Lets the relay send an aggregate's events without waiting for each ack. The connector then receives a
+     * {@link SendBatch} as well as single messages. Ignored if the {@link #template} has placeholders.
+     *
+     * @return {@code false} by default; the same at every call
+     */
+    default boolean pipelines() {
+        return false;
+    }
+
+    /**
      * Bounds the connector's own retries. The relay waits longer than this before it sends an event again.
      *
      * @return the longest time from a send to its ack or nack

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.channel;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.OutboxEvent;
@@ -11,6 +12,16 @@ record ChannelPublisher(Map<String, ChannelSender> senders) implements Publisher
     @Override
     public CompletionStage<Void> publish(OutboxEvent event) {
         return senders.get(event.channel()).send(event);
+    }
+
+    @Override
+    public boolean pipelines(String channel) {
+        return senders.containsKey(channel) && senders.get(channel).pipelines();
+    }
+
+    @Override
+    public List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
+        return senders.get(events.get(0).channel()).sendAll(events);
     }
 
     @Override

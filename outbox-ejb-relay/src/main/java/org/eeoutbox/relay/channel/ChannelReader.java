@@ -87,7 +87,7 @@ final class ChannelReader {
         List<BrokerBinding> found =
                 bindings.stream().filter(each -> each.supports(connector)).toList();
         if (found.isEmpty()) {
-            String known = bindings.stream().map(BrokerBinding::name).collect(Collectors.joining(" or "));
+            String known = bindings.stream().map(BrokerBinding::name).distinct().collect(Collectors.joining(" or "));
             throw ConfigReader.invalid(key, connector, "a connector for " + known + UnsafeConnectors.advice(connector));
         }
         if (found.size() > 1 && found.get(0).priority() == found.get(1).priority()) {

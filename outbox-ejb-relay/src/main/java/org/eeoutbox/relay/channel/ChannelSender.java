@@ -2,10 +2,12 @@ package org.eeoutbox.relay.channel;
 
 import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
@@ -52,6 +54,15 @@ final class ChannelSender {
         return route(event, cloudEvent.forReplay());
     }
 
+    /** Nothing orders the sends to different destinations, and each needs its own circuit breaker. */
+    boolean pipelines() {
+        return destinations == null && channel.bound().pipelines();
+    }
+
+    List<CompletionStage<Void>> sendAll(List<OutboxEvent> events) {
+        return usableConnection().sendAll(events);
+    }
+
     private CompletionStage<Void> route(OutboxEvent event, CloudEventAttributes attributes) {
         return destinations == null
                 ? transmit(event, attributes)
@@ -59,6 +70,10 @@ final class ChannelSender {
     }
 
     private CompletionStage<Void> transmit(OutboxEvent event, CloudEventAttributes attributes) {
+        return usableConnection().send(event, attributes);
+    }
+
+    private Connection usableConnection() {
         Connection known = current;
         Connection connection = known == null ? first() : known;
         boolean stalled = connection.buffer.isStalled();
@@ -70,7 +85,7 @@ final class ChannelSender {
                 connection.buffer.clear();
             }
         }
-        return Objects.requireNonNull(current).send(event, attributes);
+        return Objects.requireNonNull(current);
     }
 
     /** A stuck client causes no further sends, so it has to be found from outside. */
@@ -140,9 +155,19 @@ final class ChannelSender {
                         made instanceof Message
                                 ? ((Message<Object>) made)
                                         .withAck(() -> ack(entry))
-                                        .withNack(cause -> nack(entry, cause))
-                                : Message.of(made, () -> ack(entry), cause -> nack(entry, cause)));
+                                        .withNack(cause -> nack(entry::nack, cause))
+                                : Message.of(made, () -> ack(entry), cause -> nack(entry::nack, cause)));
             });
+        }
+
+        /** Bypasses the buffer: an event that joined an earlier send would no longer precede its successors. */
+        List<CompletionStage<Void>> sendAll(List<OutboxEvent> events) {
+            List<Object> messages = events.stream()
+                    .map(event -> channel.bound().message(event, cloudEvent))
+                    .toList();
+            PendingBatch batch = new PendingBatch(messages, () -> hasAcked = true, this::nack);
+            sink.send(Message.of(batch, () -> DONE, batch::nackAll));
+            return batch.results();
         }
 
         private CompletionStage<Void> ack(ConnectorBuffer.Entry entry) {
@@ -151,7 +176,7 @@ final class ChannelSender {
             return DONE;
         }
 
-        private CompletionStage<Void> nack(ConnectorBuffer.Entry entry, @Nullable Throwable cause) {
+        private CompletionStage<Void> nack(Consumer<Throwable> report, @Nullable Throwable cause) {
             Throwable failure = cause == null ? new IllegalStateException("The connector gave no reason.") : cause;
             try {
                 failure = new BrokerFailures(channel.bound()).unwrap(failure);
@@ -159,7 +184,7 @@ final class ChannelSender {
                     suspect = true;
                 }
             } finally {
-                entry.nack(failure);
+                report.accept(failure);
             }
             return DONE;
         }

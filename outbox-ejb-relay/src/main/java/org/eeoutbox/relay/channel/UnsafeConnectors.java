@@ -21,7 +21,7 @@ final class UnsafeConnectors {
             case "smallrye-mqtt", "mqtt" ->
                 ". SmallRye's MQTT connector acks once a message is written to the socket, at any QoS;"
                         + " use smallrye-amqp with a broker that also serves MQTT";
-            case "outbox-jms", "outbox-rabbitmq" -> ". Add the dependency org.eeoutbox:" + connector;
+            case "outbox-jms", "outbox-kafka", "outbox-rabbitmq" -> ". Add the dependency org.eeoutbox:" + connector;
             default -> "";
         };
     }

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -58,6 +59,16 @@ final class LocalPublisher implements Publisher {
             failure.ifPresentOrElse(result::completeExceptionally, () -> result.complete(null));
         });
         return result;
+    }
+
+    @Override
+    public boolean pipelines(String channel) {
+        return !isLocal(channel) && brokers.pipelines(channel);
+    }
+
+    @Override
+    public List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
+        return brokers.publishAll(events);
     }
 
     @Override

@@ -300,6 +300,23 @@ public abstract class BrokerContract extends RelayFixture {
                         .containsOnly(other.toString()));
     }
 
+    /** A connector that pipelines has the successors in flight when the broker rejects the event. */
+    @Test
+    void onlyThePredecessorsOfARejectedEventArrive() throws Exception {
+        UUID first = append("prefix", "a", new byte[1], null);
+        UUID rejected = appendOversized("prefix", "a");
+        tables.renumber(rejected, 2);
+        for (int sequence = 3; sequence <= 10; sequence++) {
+            tables.append("prefix", "thing", "a", sequence, new byte[1], null);
+        }
+        createAndStart("prefix");
+        pollUntil(() -> !quarantined().isEmpty() && tables.unpublished() <= 8);
+
+        assertThat(quarantined()).containsExactly(rejected.toString());
+        eventually().until(() -> !arrivals("prefix").isEmpty());
+        assertThat(arrivals("prefix")).extracting(Arrival::id).containsOnly(first.toString());
+    }
+
     @Test
     @Tag("slow")
     void eventsWaitForAMissingDestination() throws Exception {

@@ -67,6 +67,10 @@ final class Tables {
         return id;
     }
 
+    void renumber(UUID id, long sequence) throws SQLException {
+        execute("UPDATE outbox_event SET sequence = " + sequence + " WHERE id = '" + id + "'");
+    }
+
     long unpublished() throws SQLException {
         return count("(SELECT id FROM outbox_event UNION SELECT id FROM outbox_waiting)");
     }
