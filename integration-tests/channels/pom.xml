@@ -21,6 +21,7 @@
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
     <kafka.old.phase>integration-test</kafka.old.phase>
+    <kafka.old.tests>KafkaChannelIT#batchesAbove*</kafka.old.tests>
   </properties>
 
   <dependencies>
@@ -111,6 +112,35 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.reactive-streams-operators</groupId>
+      <artifactId>microprofile-reactive-streams-operators-core</artifactId>
+      <version>3.0.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.reactive</groupId>
+      <artifactId>mutiny-reactive-streams-operators</artifactId>
+      <version>3.1.0</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- After SmallRye, whose Message has more methods than the specification's. -->
     <dependency>
       <groupId>org.eeoutbox</groupId>
@@ -168,7 +198,7 @@
             </goals>
             <phase>${kafka.old.phase}</phase>
             <configuration>
-              <test>KafkaChannelIT#batchesAbove*</test>
+              <test>${kafka.old.tests}</test>
               <reportNameSuffix>old-client</reportNameSuffix>
               <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-old-client.xml</summaryFile>
               <classpathDependencyExcludes>org.apache.kafka:kafka-clients</classpathDependencyExcludes>
@@ -188,6 +218,7 @@
       <id>full</id>
       <properties>
         <excludedGroups/>
+        <kafka.old.tests>*KafkaChannelIT#batchesAbove*,PipelineOrderIT</kafka.old.tests>
       </properties>
     </profile>
     <profile>

@@ -29,6 +29,7 @@ public final class KafkaBroker implements AutoCloseable {
     private final boolean temporary;
     private final int port;
     private final List<String> jvmArguments;
+    private final String controller = "127.0.0.1:" + Ports.choose(0);
     private ChildJvm process;
 
     private KafkaBroker(Path directory, boolean temporary, int port, List<String> jvmArguments) {
@@ -45,6 +46,23 @@ public final class KafkaBroker implements AutoCloseable {
      */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /**
+     * Starts node 2 of this cluster, a broker without a controller. Close it before this one.
+     *
+     * @return the running broker, which creates no topics automatically
+     */
+    public KafkaBroker startSecondNode() {
+        int secondPort = Ports.choose(0);
+        return builder()
+                .port(secondPort)
+                .config("node.id", "2")
+                .config("process.roles", "broker")
+                .config("listeners", "PLAINTEXT://127.0.0.1:" + secondPort)
+                .config("controller.quorum.voters", "1@" + controller)
+                .config("auto.create.topics.enable", "false")
+                .start();
     }
 
     /**
@@ -289,7 +307,7 @@ public final class KafkaBroker implements AutoCloseable {
 
         private void writeConfig(KafkaBroker broker) {
             Properties properties = new Properties();
-            String own = "127.0.0.1:" + Ports.choose(0);
+            String own = broker.controller;
             String plain = "PLAINTEXT://" + broker.bootstrapServers();
             properties.put("listeners", plain + ",CONTROLLER://" + own + addresses(listeners));
             properties.put("advertised.listeners", plain + addresses(advertised));

@@ -12,6 +12,9 @@ import org.apache.kafka.common.Uuid;
 /** The broker's own main class, after the storage was formatted if it is new. Runs in the child JVM. */
 public final class KafkaMain {
 
+    /** Fixed, so that one node can join another. */
+    private static final String CLUSTER_ID = new Uuid(1, 1).toString();
+
     private KafkaMain() {}
 
     /**
@@ -21,9 +24,7 @@ public final class KafkaMain {
      * @throws IOException if that file cannot be read
      */
     public static void main(String[] args) throws IOException {
-        String[] format = {
-            "format", "--ignore-formatted", "--cluster-id", Uuid.randomUuid().toString(), "--config", args[0]
-        };
+        String[] format = {"format", "--ignore-formatted", "--cluster-id", CLUSTER_ID, "--config", args[0]};
         if (isNew(args[0]) && StorageTool.execute(format, System.out) != 0) {
             throw new IllegalStateException("Cannot format the storage named in " + args[0]);
         }

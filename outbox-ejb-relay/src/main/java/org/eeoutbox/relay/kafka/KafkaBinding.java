@@ -12,6 +12,9 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 /** Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's. */
 public final class KafkaBinding implements BrokerBinding {
 
+    /** The connector of the module of that name, whose binding builds on this one. */
+    public static final String OUTBOX_KAFKA = "outbox-kafka";
+
     private static final String BYTES = "org.apache.kafka.common.serialization.ByteArraySerializer";
     private static final String STRINGS = "org.apache.kafka.common.serialization.StringSerializer";
     private static final String ONE_PARTITION = "an aggregate's events need one partition";
@@ -29,7 +32,7 @@ public final class KafkaBinding implements BrokerBinding {
 
     @Override
     public boolean supports(String connector) {
-        return connector.toLowerCase(Locale.ROOT).contains("kafka");
+        return connector.toLowerCase(Locale.ROOT).contains("kafka") && !connector.equals(OUTBOX_KAFKA);
     }
 
     @Override
@@ -45,14 +48,15 @@ public final class KafkaBinding implements BrokerBinding {
         if (isSmallRye(channel)) {
             defaults.put("tracing-enabled", "false");
             defaults.put("max-inflight-messages", Integer.toString(Math.max(MIN_WINDOW, channel.maxInFlight())));
-            // Only with SmallRye can the relay shrink batches that are too large for the topic.
-            if (channel.value("buffer.memory").isEmpty()
-                    && channel.value("max.request.size").isEmpty()) {
-                defaults.put("batch.size", "131072");
-            }
         } else {
             defaults.put("max.block.ms", Long.toString(LONGEST_BLOCK_MS));
             channel.global("kafka.bootstrap.servers").ifPresent(servers -> defaults.put("bootstrap.servers", servers));
+        }
+        // With Liberty's connector nothing can shrink batches that are too large for the topic.
+        if (!isLiberty(channel)
+                && channel.value("buffer.memory").isEmpty()
+                && channel.value("max.request.size").isEmpty()) {
+            defaults.put("batch.size", "131072");
         }
         if (!topics(channel).isConstant()) {
             // A send to a missing topic blocks the sends to all others for this long.
@@ -80,7 +84,11 @@ public final class KafkaBinding implements BrokerBinding {
     }
 
     private static boolean isSmallRye(ChannelAttributes channel) {
-        return !channel.connector().contains("liberty");
+        return !isLiberty(channel) && !channel.connector().equals(OUTBOX_KAFKA);
+    }
+
+    private static boolean isLiberty(ChannelAttributes channel) {
+        return channel.connector().contains("liberty");
     }
 
     private static ChannelAttributes withMaps(ChannelAttributes channel) {
@@ -105,7 +113,7 @@ public final class KafkaBinding implements BrokerBinding {
         warnOfLinger(channel);
         if (smallRye) {
             warnOfSmallRye(channel);
-        } else {
+        } else if (isLiberty(channel)) {
             warnOfLiberty(channel);
         }
         return new KafkaChannel(channel, topics(channel), servers.orElse(""));

@@ -27,7 +27,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
 
     @Override
     public boolean supports(String connector) {
-        return new KafkaBinding().supports(connector);
+        return new KafkaBinding().supports(connector) || connector.equals(KafkaBinding.OUTBOX_KAFKA);
     }
 
     @Override
@@ -62,7 +62,8 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
     public Optional<Map<String, String>> loopback(Settings outgoing) {
         Map<String, String> incoming = new HashMap<>(outgoing.attributes());
         incoming.keySet().removeIf(CONNECTION.asMatchPredicate().negate());
-        incoming.put("connector", outgoing.connector());
+        String connector = incomingConnector(outgoing.connector());
+        incoming.put("connector", connector);
         incoming.putIfAbsent("topic", outgoing.name());
         if (!outgoing.maps().apply(outgoing.name()).isEmpty()) {
             incoming.putIfAbsent(MAP, outgoing.name());
@@ -75,7 +76,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
             DestinationTemplate topics = parse(template);
             if (topics.isConstant()) {
                 incoming.put("topic", template);
-            } else if (template.startsWith("{") || outgoing.connector().contains("liberty")) {
+            } else if (template.startsWith("{") || connector.contains("liberty")) {
                 // Without a prefix a pattern matches dead letters and others' topics. Liberty has no patterns.
                 return Optional.empty();
             } else {
@@ -83,6 +84,14 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
             }
         }
         return Optional.of(incoming);
+    }
+
+    /** {@code outbox-kafka} only publishes, so the server's connector receives. */
+    private static String incomingConnector(String outgoing) {
+        if (!outgoing.equals(KafkaBinding.OUTBOX_KAFKA)) {
+            return outgoing;
+        }
+        return System.getProperty("wlp.install.dir") == null ? "smallrye-kafka" : "liberty-kafka";
     }
 
     private static DestinationTemplate parse(String template) {

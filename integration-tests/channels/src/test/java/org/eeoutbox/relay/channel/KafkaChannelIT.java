@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Produces;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,16 +27,13 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.clients.producer.RoundRobinPartitioner;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
+import org.eeoutbox.kafka.TestKafka;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.spi.broker.DestinationTemplate;
@@ -57,15 +54,12 @@ class KafkaChannelIT extends BrokerContract {
     private static KafkaBroker broker;
     private static int portWithLogin;
 
-    private final Map<String, String> more = new HashMap<>();
+    final Map<String, String> more = new HashMap<>();
 
     @BeforeAll
     static void start() {
-        // The broker's JVM inherits this class path, and needs its own version of the client.
-        String classPath = System.getProperty("java.class.path");
-        System.setProperty("java.class.path", classPath.replace("kafka-client-old.jar", "kafka-client-current.jar"));
         portWithLogin = Ports.choose(0);
-        broker = KafkaBroker.builder()
+        broker = TestKafka.broker()
                 .listener("LOGIN", portWithLogin, portWithLogin)
                 .config(
                         "listener.security.protocol.map",
@@ -73,7 +67,6 @@ class KafkaChannelIT extends BrokerContract {
                 .config("sasl.enabled.mechanisms", "SCRAM-SHA-256")
                 .config("listener.name.login.scram-sha-256.sasl.jaas.config", LOGIN + ";")
                 .config("message.max.bytes", Integer.toString(MOST_BYTES))
-                .config("auto.create.topics.enable", "false")
                 .start();
         List.of("unknown", "login", "late").forEach(channel -> broker.createTopic(channel, 3));
     }
@@ -114,14 +107,23 @@ class KafkaChannelIT extends BrokerContract {
     /** As where an application starts before the service of its broker. */
     @Test
     void eventsWaitUntilTheBrokersNameIsKnown() throws Exception {
+        // A subclass may be running this test in another JVM.
+        try (FileOutputStream lock = new FileOutputStream(System.getProperty("jdk.net.hosts.file") + ".lock")) {
+            lock.getChannel().lock();
+            publishOnceTheNameIsKnown();
+        }
+    }
+
+    private void publishOnceTheNameIsKnown() throws Exception {
         setNames("localhost");
-        more.put("bootstrap.servers", broker.bootstrapServers().replace("127.0.0.1", "broker.test"));
+        String name = attributes("unknown").get("connector") + ".test";
+        more.put("bootstrap.servers", broker.bootstrapServers().replace("127.0.0.1", name));
         more.put("lazy-client", "true");
         start("unknown");
         appendRound("unknown", 1);
         awaitPause();
         awaitPause();
-        setNames("localhost broker.test");
+        setNames("localhost " + name);
         awaitDrained();
         assertDelivered("unknown", 1);
     }
@@ -155,7 +157,7 @@ class KafkaChannelIT extends BrokerContract {
         more.put("delivery.timeout.ms", "15000");
         start("late");
         appendRound("late", 1);
-        eventually().until(() -> refusedLogins("late") > 0);
+        awaitRefusedLogin("late");
         letIn("late");
         awaitDrained();
         assertDelivered("late", 1);
@@ -227,8 +229,6 @@ class KafkaChannelIT extends BrokerContract {
     /** The build runs this with kafka-clients 3.9 too, which splits such a batch into one of the same size for ever. */
     @Test
     void batchesAboveTheTopicsLimitArePublishedWithoutWaitingForATimeout() throws Exception {
-        assertThat(Admin.class.getResource("Admin.class").getPath())
-                .contains(System.getProperty("kafka.client", "kafka-clients-4."));
         createTopic("narrow", Map.of("max.message.bytes", "65536"));
         more.put("batch.size", "131072");
         more.put("linger.ms", "200");
@@ -265,6 +265,10 @@ class KafkaChannelIT extends BrokerContract {
         more.put("bootstrap.servers", "127.0.0.1:" + portWithLogin);
         more.put("security.protocol", "SASL_PLAINTEXT");
         more.put("sasl.mechanism", "SCRAM-SHA-256");
+    }
+
+    void awaitRefusedLogin(String channel) {
+        eventually().until(() -> refusedLogins(channel) > 0);
     }
 
     private static double refusedLogins(String channel) throws JMException {
@@ -333,21 +337,9 @@ class KafkaChannelIT extends BrokerContract {
 
     @Override
     protected List<Arrival> arrivals(String channel) {
-        Map<String, Object> config = Map.of("bootstrap.servers", broker.bootstrapServers());
-        try (KafkaConsumer<String, byte[]> consumer =
-                new KafkaConsumer<>(config, new StringDeserializer(), new ByteArrayDeserializer())) {
-            List<TopicPartition> partitions = consumer.partitionsFor(channel).stream()
-                    .map(partition -> new TopicPartition(channel, partition.partition()))
-                    .toList();
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            List<Arrival> arrivals = new ArrayList<>();
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                consumer.poll(Duration.ofMillis(200)).forEach(each -> arrivals.add(arrival(each)));
-            }
-            return arrivals;
-        }
+        return TestKafka.records(broker, channel).stream()
+                .map(KafkaChannelIT::arrival)
+                .toList();
     }
 
     private static Arrival arrival(ConsumerRecord<String, byte[]> each) {

@@ -1,0 +1,68 @@
+package org.eeoutbox.kafka;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.eeoutbox.relay.kafka.KafkaBinding;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.BrokerBinding;
+import org.eeoutbox.spi.broker.ChannelAttributes;
+
+/** Validates the channels of {@link OutboxKafkaConnector}: by the rules for all Kafka connectors, and for pipelining. */
+public final class OutboxKafkaBinding implements BrokerBinding {
+
+    private final KafkaBinding common = new KafkaBinding();
+
+    /** For the service loader. */
+    public OutboxKafkaBinding() {}
+
+    @Override
+    public String name() {
+        return common.name();
+    }
+
+    @Override
+    public boolean supports(String connector) {
+        return KafkaBinding.OUTBOX_KAFKA.equals(connector);
+    }
+
+    @Override
+    public Map<String, String> channelDefaults(ChannelAttributes channel) {
+        return common.channelDefaults(channel);
+    }
+
+    @Override
+    public BoundChannel bind(ChannelAttributes channel) {
+        BoundChannel records = common.bind(channel);
+        for (String attribute : List.of("kafka-configuration", "wildfly.elytron.ssl.context")) {
+            channel.check(
+                    attribute,
+                    channel.value(attribute).isEmpty(),
+                    "unset: only smallrye-kafka reads it, so set the producer's properties on the channel");
+        }
+        // The producer would report this only at the first send.
+        long minTimeout = channel.number("request.timeout.ms").orElse(30_000L)
+                + channel.number("linger.ms").orElse(0L);
+        channel.check(
+                "delivery.timeout.ms",
+                records.deliveryTimeout().toMillis() >= minTimeout,
+                "at least 'request.timeout.ms' plus 'linger.ms' (" + minTimeout + ")");
+        if (channel.number(ProducerSettings.REQUESTS).orElse(1L) != 1) {
+            channel.warn(ProducerSettings.REQUESTS, "ignored: this connector needs 1 to keep order; remove it.");
+        }
+        Duration timeout = records.deliveryTimeout()
+                .plusMillis(channel.number("max.block.ms").orElse(60_000L))
+                .plus(KafkaPublisher.CHECK_INTERVAL);
+        return new OutboxKafkaChannel(records, timeout, partitionsByKey(channel));
+    }
+
+    private static boolean partitionsByKey(ChannelAttributes channel) {
+        List<String> plugins = Stream.of("partitioner.class", "interceptor.classes")
+                .filter(attribute -> channel.value(attribute).isPresent())
+                .toList();
+        plugins.forEach(attribute -> channel.warn(
+                attribute, "set: it could spread an aggregate over partitions, so events are not pipelined."));
+        return plugins.isEmpty();
+    }
+}
