@@ -63,21 +63,29 @@ public class ConsoleServlet extends HttpServlet {
      * not do: a server with security turned off ignores it, and one without a login shows an unexplained error.
      */
     private static boolean challenge(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (request.getUserPrincipal() != null) {
+            return false;
+        }
+        if (request.getHeader("Authorization") == null && DefaultLogin.appliesTo(request.getServletContext())) {
+            response.setHeader("WWW-Authenticate", DefaultLogin.CHALLENGE);
+            return false;
+        }
         try {
-            if (request.getUserPrincipal() != null || request.authenticate(response)) {
+            if (request.authenticate(response)) {
                 return false;
             }
         } catch (ServletException e) {
             System.getLogger("org.eeoutbox.console")
                     .log(System.Logger.Level.DEBUG, "OUTBOX-602 The container started no login.", e);
         }
-        return response.isCommitted()
-                || response.containsHeader("WWW-Authenticate")
-                || response.containsHeader("Location");
+        return response.isCommitted() || response.containsHeader("Location");
     }
 
     private static void authorize(Exchange exchange) {
-        if (exchange.user().isEmpty()) {
+        if (exchange.user().isEmpty() && exchange.response.containsHeader("WWW-Authenticate")) {
+            // Some servers ask for a password even if nobody has one.
+            throw new HttpError(401, "Log in to use the console. If the application has no users yet, add a login.");
+        } else if (exchange.user().isEmpty()) {
             throw new HttpError(
                     403,
                     "The console is closed, because the server asked for no login. Add an authentication mechanism to the application.");

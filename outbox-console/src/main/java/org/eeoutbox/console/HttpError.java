@@ -54,6 +54,7 @@ final class HttpError extends RuntimeException {
 
     String title() {
         return switch (status) {
+            case 401 -> "Login required";
             case 403 -> "Access denied";
             case 404 -> "Not found";
             case 413, 414 -> "Request too large";

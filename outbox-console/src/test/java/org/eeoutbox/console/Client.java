@@ -26,6 +26,7 @@ final class Client {
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NORMAL)
             .cookieHandler(new CookieManager())
             .build();
     private final URI base;

@@ -2,7 +2,10 @@ package org.eeoutbox.jpa.operations;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.UnsatisfiedResolutionException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.Principal;
 import java.util.List;
+import java.util.Optional;
 import org.eeoutbox.OutboxRoleRequiredException;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
@@ -26,12 +29,29 @@ final class RoleCheck {
         String need = "Operations on the outbox need the role '" + String.join("' or '", roles) + "'";
         try {
             return ContainerCaller.inAnyRole(beans, roles)
+                    .or(() -> webCaller(beans, roles))
                     .orElseThrow(() -> new OutboxRoleRequiredException(need + ". Grant it to the caller."));
         } catch (LinkageError | UnsatisfiedResolutionException e) {
-            throw new OutboxRoleRequiredException(
-                    need + ", but Jakarta Security is unavailable."
-                            + " Enable it; on Open Liberty, add the feature appSecurity-5.0.",
-                    e);
+            return webCaller(beans, roles)
+                    .orElseThrow(() -> new OutboxRoleRequiredException(
+                            need + ", but Jakarta Security is unavailable."
+                                    + " Enable it; on Open Liberty, add the feature appSecurity-5.0.",
+                            e));
+        }
+    }
+
+    /**
+     * The user of the current HTTP request, if in one of the roles. Jakarta Security may be off although the server has
+     * logged the user in, and on Payara it misses the roles in the first request after a form login.
+     */
+    private static Optional<String> webCaller(Instance<Object> beans, List<String> roles) {
+        try {
+            HttpServletRequest request = beans.select(HttpServletRequest.class).get();
+            return Optional.ofNullable(request.getUserPrincipal())
+                    .filter(user -> roles.stream().anyMatch(request::isUserInRole))
+                    .map(Principal::getName);
+        } catch (LinkageError | RuntimeException noRequest) {
+            return Optional.empty();
         }
     }
 }

@@ -1,0 +1,127 @@
+package org.eeoutbox.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+
+/** The installed Chromium, used by keyboard only. Its paths are explicit, so Selenium downloads nothing. */
+final class Browser implements AutoCloseable {
+
+    private static final int MAX_TABS = 60;
+
+    private final ChromeDriver driver = new ChromeDriver(
+            new ChromeDriverService.Builder()
+                    .usingDriverExecutable(
+                            new File(System.getProperty("outbox.tests.chromedriver", "/usr/bin/chromedriver")))
+                    .withTimeout(ServerContract.TIMEOUT)
+                    .build(),
+            new ChromeOptions()
+                    .setBinary(System.getProperty("outbox.tests.chromium", "/usr/bin/chromium"))
+                    .addArguments(
+                            "--headless",
+                            "--hide-scrollbars",
+                            "--no-sandbox",
+                            "--disable-gpu",
+                            "--disable-dev-shm-usage",
+                            "--no-proxy-server",
+                            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"));
+
+    void logIn(URI console, String user, String password) {
+        driver.get(console.toString().replace("://", "://" + user + ":" + password + "@"));
+        open(console);
+    }
+
+    void open(URI page) {
+        driver.get(page.toString());
+    }
+
+    String text(String selector) {
+        return (String) driver.executeScript("return document.querySelector(arguments[0]).innerText", selector);
+    }
+
+    /** Follows the link or presses the button with this text. */
+    void activate(String text) {
+        tabTo("innerText", text);
+        driver.executeScript("window.left = true");
+        press(Keys.ENTER);
+        await().atMost(ServerContract.TIMEOUT)
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
+                .until(() -> holds("!window.left && document.readyState === 'complete'"));
+    }
+
+    void type(String field, String text) {
+        tabTo("name", field);
+        driver.switchTo().activeElement().sendKeys(Keys.chord(Keys.CONTROL, "a"), text);
+    }
+
+    void toggle(String id) {
+        tabTo("id", id);
+        press(Keys.SPACE);
+    }
+
+    private void tabTo(String property, String value) {
+        for (int tabs = 0; !holds("document.activeElement[arguments[0]] === arguments[1]", property, value); tabs++) {
+            assertThat(tabs)
+                    .as(() -> "Tabs to reach '" + value + "' in: " + text("main"))
+                    .isLessThan(MAX_TABS);
+            press(Keys.TAB);
+        }
+    }
+
+    private void press(Keys key) {
+        new org.openqa.selenium.interactions.Actions(driver).sendKeys(key).perform();
+    }
+
+    boolean holds(String condition, Object... arguments) {
+        return (Boolean) driver.executeScript("return " + condition, arguments);
+    }
+
+    /** Checks the page on a dark phone and a light desktop, and saves both in target/screenshots. */
+    void check(String name) throws IOException {
+        driver.executeScript(Resources.text("/axe.min.js"));
+        check(name, 360, "dark");
+        check(name, 1200, "light");
+        assertThat(driver.manage().logs().get("browser"))
+                .map(LogEntry::getMessage)
+                .as("Script and CSP errors")
+                .allMatch(message -> message.contains("status of 403"));
+    }
+
+    private void check(String name, int width, String scheme) throws IOException {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 780, "deviceScaleFactor", 1, "mobile", false));
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+        Object violations = driver.executeScript("""
+                return axe.run().then(result => result.violations.map(found => found.id + ': ' + found.nodes[0].html))
+                """);
+        Files.write(
+                Files.createDirectories(Path.of("target/screenshots")).resolve(name + "-" + scheme + ".png"),
+                driver.getScreenshotAs(OutputType.BYTES));
+        assertThat((List<?>) violations).as("axe on %s, %s", name, scheme).isEmpty();
+        assertThat(holds("document.documentElement.scrollWidth <= innerWidth"))
+                .as("%s fits %s px", name, width)
+                .isTrue();
+    }
+
+    @Override
+    public void close() {
+        driver.quit();
+    }
+}
