@@ -82,7 +82,7 @@ public final class Demo implements Callable<Integer> {
 
     /** Starts everything; then checks, or waits for Ctrl-C. */
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         check();
         Servers servers = new Servers(
                 directory,
@@ -95,6 +95,7 @@ public final class Demo implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(servers), "stop-servers"));
         servers.start(broker);
         if (orders == null) {
+            System.out.println(servers.console().prepare(servers.api()));
             System.out.println(servers.instructions());
             new CountDownLatch(1).await();
         }

@@ -28,6 +28,7 @@ final class Servers implements AutoCloseable {
             "orders", new Channels(List.of(TOPIC), Map.of(INVOICES, INVOICES, "orders-in", TOPIC)),
             "billing", new Channels(List.of(INVOICES), Map.of(TOPIC, TOPIC)));
 
+    private final ConsoleTour console = new ConsoleTour();
     private final Path directory;
     private final Archives archives;
     private final int port;
@@ -94,9 +95,17 @@ final class Servers implements AutoCloseable {
                 probe,
                 relay.resource(archives.adapter(), data));
         Service service = Service.start(
-                application, directory, data, broker.properties(CHANNELS.get(name), broker.port()), this::showStage);
+                application,
+                directory,
+                data,
+                console.withLogin(broker.properties(CHANNELS.get(name), broker.port())),
+                this::showStage);
         opened(service);
         return service;
+    }
+
+    ConsoleTour console() {
+        return console;
     }
 
     URI api() {
