@@ -9,7 +9,7 @@
 
   <artifactId>outbox-ra</artifactId>
   <name>EE Outbox resource adapter</name>
-  <description>Follows PostgreSQL's transaction log and hands committed events to message-driven beans.</description>
+  <description>Reads PostgreSQL's WAL and hands committed events to message-driven beans.</description>
 
   <properties>
     <automatic.module.name>org.eeoutbox.ra</automatic.module.name>
