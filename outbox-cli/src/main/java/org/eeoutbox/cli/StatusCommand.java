@@ -40,7 +40,8 @@ final class StatusCommand extends BaseCommand {
             out().println("No channels: no relay has started on these tables.");
         } else {
             List<List<String>> rows = new ArrayList<>();
-            rows.add(List.of("CHANNEL", "STATE", "PENDING", "WAITING", "QUARANTINED", "BLOCKED", "LAG", "REASON"));
+            rows.add(List.of(
+                    "CHANNEL", "STATE", "PENDING", "WAITING", "QUARANTINED", "BLOCKED", "OLDEST PENDING", "REASON"));
             overview.channels().forEach(channel -> rows.add(row(channel)));
             new TableReport(out()).table(rows);
         }

@@ -47,9 +47,10 @@ record UnreadCheck(Sql sql) {
                                 problem,
                                 "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained."));
             case DEGRADED ->
-                Optional.of(Finding.warning(
-                        problem,
-                        "List the events with 'outboxctl find', then repair, republish, skip or discard them."));
+                Optional.of(
+                        Finding.warning(
+                                problem,
+                                "List the events with 'outboxctl find' and 'outboxctl find --state waiting', then repair, republish, skip or discard them."));
             case EXTERNAL ->
                 channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
                         ? Optional.of(

@@ -20,6 +20,8 @@ import org.eeoutbox.spi.AesGcmProtector;
 /** What can be done with one event. Each first takes the shard's lock and then looks: another may have been faster. */
 final class EventActions {
 
+    private static final String PAUSE_TO_REPAIR = ". To repair this event, pause its channel first";
+
     private EventActions() {}
 
     static Decision republish(Session session, UUID id) throws SQLException {
@@ -101,7 +103,9 @@ final class EventActions {
                             + " and a payload that is not encrypted. Encrypt it with AesGcmProtector.protect first.");
         }
         Optional<Row> row = withdrawn(session, id, Optional.of(Duration.ZERO));
-        if (row.isEmpty() || !isRepairable(row.get().info())) {
+        if (row.isEmpty()
+                || !(isRepairable(row.get().info())
+                        || session.isRelayPaused(row.get().aggregate().channel()))) {
             return notQuarantined(session, id, row);
         }
         List<String> assignments = new ArrayList<>();
@@ -126,12 +130,10 @@ final class EventActions {
         if (isGivenUp(row.get())) {
             assignments.add("quarantined_at = CURRENT_TIMESTAMP");
         }
-        values.add(id);
-        String table = Place.of(row.get().info().state()).table();
-        session.sql()
-                .update(
-                        "UPDATE " + table + " SET " + String.join(", ", assignments) + " WHERE id = ?",
-                        values.toArray());
+        if (!new RowUpdate(id, assignments, values)
+                .apply(session.sql(), row.get().info().state())) {
+            return notQuarantined(session, id, Optional.empty());
+        }
         return done(row.get(), "Event " + id + " was repaired: " + String.join(", ", changes) + ".");
     }
 
@@ -202,8 +204,10 @@ final class EventActions {
                 "is pending and will be published "
                         + session.soon(event.aggregate().channel())
                         + ", after its aggregate's earlier events. If the first of them is stuck, repair or"
-                        + " discard it";
-            case WAITING -> "is not quarantined but waiting (" + waiting(event) + ")";
+                        + " discard it" + PAUSE_TO_REPAIR;
+            case WAITING ->
+                "is not quarantined but waiting (" + waiting(event) + ")"
+                        + (isRepairable(event) ? "" : PAUSE_TO_REPAIR);
             case QUARANTINED -> "is quarantined";
             case PUBLISHED -> "was published at " + event.since();
         };

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -51,6 +52,14 @@ record Session(Sql sql, Dialect dialect, Map<ShardId, Transitions> shards) {
         return sql.exists("SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel)
                 ? "once the channel '" + channel + "' is resumed"
                 : "now";
+    }
+
+    /** Whether nothing publishes the channel. A pause does not stop an external reader. */
+    boolean isRelayPaused(String channel) throws SQLException {
+        return sql.exists(
+                "SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL AND "
+                        + Publisher.RELAY.condition(),
+                channel);
     }
 
     List<String> channels() throws SQLException {

@@ -74,6 +74,30 @@ abstract class PendingContract extends OperationsContract {
         assertThat(tables.rows("SELECT COUNT(*) FROM outbox_blocked")).containsExactly("0");
     }
 
+    @Test
+    void onAPausedChannelSuccessorsAreRepairedInPlace() throws SQLException {
+        tables.block(tables.retry(Event.of("a", 1), LATER, 1), 0, true);
+        tables.execute("UPDATE outbox_shard SET blocked = 1");
+        Event parked = tables.pending(Event.of("a", 2));
+        assertThat(publish()).isEmpty();
+        tables.pending(Event.of("b", 1));
+        Event pending = tables.pending(Event.of("b", 2));
+        tables.pending(Event.of("b", 3));
+        byte[] mended = "mended".getBytes(StandardCharsets.UTF_8);
+
+        operations.pause(SHARD.channel(), WHY);
+        assertThat(operations.repair(parked.id(), Repair.payload(mended), WHY).done())
+                .isTrue();
+        assertThat(operations.repair(pending.id(), Repair.payload(mended), WHY).done())
+                .isTrue();
+        operations.resume(SHARD.channel(), WHY);
+
+        assertThat(publish()).containsExactly("b 1", "mended", "b 3");
+        assertThat(waiting()).hasSize(2);
+        assertThat(operations.content(parked.id()).orElseThrow().payload().orElseThrow())
+                .isEqualTo(mended);
+    }
+
     private List<String> publish() {
         Claim claim = relay.claim(SHARD, LIMITS).orElseThrow();
         List<String> payloads = claim.events().stream()
