@@ -22,6 +22,7 @@ final class Lab implements AutoCloseable {
             "outbox",
             "outbox-throughput",
             "outbox-cdc",
+            "outbox-kafka",
             "gruelbox",
             "modulith",
             "debezium",
@@ -103,6 +104,9 @@ final class Lab implements AutoCloseable {
             case "outbox" -> new PayaraOutbox(name, Map.of(), false, database.withOutbox(), site, broker);
             case "outbox-cdc" -> new PayaraOutbox(name, Map.of(), true, database.withOutbox(), site, broker);
             case "outbox-throughput" -> new PayaraOutbox(name, THROUGHPUT, false, database.withOutbox(), site, broker);
+            case "outbox-kafka" ->
+                new PayaraOutbox(
+                        name, Map.of(PayaraOutbox.CONNECTOR, name), false, database.withOutbox(), site, broker);
             case "hand-read" -> new HandWritten(name, false, database.withOutbox(), broker);
             case "hand-delete" -> new HandWritten(name, true, database.withOutbox(), broker);
             default -> new Peer(name, database, site, broker);

@@ -20,6 +20,13 @@ import org.eeoutbox.lab.Wars;
 /** EE Outbox in Payara Micro; an operator's pause holds the backlog back. */
 final class PayaraOutbox implements Writing {
 
+    static final String CONNECTOR = "mp.messaging.outgoing.outbox.connector";
+
+    /** Ascending like the ids that capture draws; random ones would misstate what the indexes cost. */
+    private static final String ID =
+            "CAST(lpad(to_hex(CAST(extract(epoch FROM clock_timestamp()) * 1000 AS bigint)), 12, '0')"
+                    + " || '7' || left(md5(random()::text), 19) AS uuid)";
+
     private static final Duration BOOT = Duration.ofMinutes(5);
     private static final Duration SAYING = Duration.ofSeconds(30);
     private static final long LOOK_NANOS = 50_000_000;
@@ -104,7 +111,7 @@ final class PayaraOutbox implements Writing {
     @Override
     public String settings() {
         return "EE Outbox in Payara Micro, -Xmx1g, " + (followsLog ? "the resource adapter" : "polling")
-                + ", smallrye-kafka, "
+                + ", " + configuration.getOrDefault(CONNECTOR, "smallrye-kafka") + ", "
                 + (configuration.isEmpty() ? "defaults" : new TreeMap<>(configuration))
                 + "; the relay's own transactions with synchronous_commit off";
     }
@@ -150,7 +157,7 @@ final class PayaraOutbox implements Writing {
     static String insert(Work work) {
         return "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) SELECT 'outbox', i % " + work.aggregates() + " % "
-                + SHARDS + ", gen_random_uuid(), 'order', 'order-' || i % " + work.aggregates()
+                + SHARDS + ", " + ID + ", 'order', 'order-' || i % " + work.aggregates()
                 + ", 'order.placed', 1, i / " + work.aggregates() + " + 1, 'application/json', convert_to("
                 + work.payload() + ", 'UTF8'), now() FROM generate_series(0, " + (work.events() - 1) + ") i";
     }

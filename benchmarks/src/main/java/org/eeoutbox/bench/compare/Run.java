@@ -85,6 +85,7 @@ final class Run {
 
     private void hot() throws Exception {
         Table table = backlog(Kind.hot, new Work(plan.hot(), HOT_AGGREGATES));
+        report.headline("drain_hot_vs_debezium", table.ratio(OUTBOX, "debezium", Drain.RATE));
         report.headline("drain_hot_vs_gruelbox", table.ratio(OUTBOX, "gruelbox", Drain.RATE));
     }
 
