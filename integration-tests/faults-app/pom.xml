@@ -31,6 +31,10 @@
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-ejb-relay</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-kafka</artifactId>
+    </dependency>
     <!-- Payara ships no Reactive Messaging. -->
     <dependency>
       <groupId>org.eeoutbox</groupId>

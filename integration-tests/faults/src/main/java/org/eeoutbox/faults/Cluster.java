@@ -39,6 +39,7 @@ final class Cluster implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<Node> nodes = new ArrayList<>();
     private DatabaseServer database;
+    private final Map<String, String> connectors = new HashMap<>();
     private Broker broker;
 
     /**
@@ -54,6 +55,11 @@ final class Cluster implements AutoCloseable {
         this.application = application;
         this.size = size;
         this.chained = chained;
+    }
+
+    /** Replaces the broker's usual connector on the outgoing channels. Call it before {@link #start}. */
+    void publishThrough(String connector) {
+        TOPICS.forEach(topic -> connectors.put("mp.messaging.outgoing." + topic + ".connector", connector));
     }
 
     void start(DatabaseProduct product, BrokerKind kind) throws SQLException {
@@ -81,6 +87,7 @@ final class Cluster implements AutoCloseable {
             Map<String, String> properties =
                     new HashMap<>(broker.properties(channels, node.broker().port()));
             properties.put("mp.messaging.incoming." + consumer + ".enabled", Boolean.toString(chained));
+            properties.putAll(connectors);
             node.start(properties);
         }
         nodes.forEach(Node::awaitReady);

@@ -51,6 +51,9 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--broker", defaultValue = "kafka", description = "The broker: kafka, jms, rabbitmq.")
     private BrokerKind broker;
 
+    @Option(names = "--connector", description = "The connector that publishes to Kafka: smallrye-kafka, outbox-kafka.")
+    private String connector;
+
     @Option(names = "--plan", description = "Print the plans and run nothing.")
     private boolean plan;
 
@@ -89,6 +92,10 @@ public final class Faults implements Callable<Integer> {
         if (!relay.equals("polling") && !relay.equals("cdc")) {
             throw new ParameterException(spec.commandLine(), "--relay takes polling or cdc, not '" + relay + "'");
         }
+        if (connector != null && (broker != BrokerKind.KAFKA || !connector.matches("(smallrye|outbox)-kafka"))) {
+            throw new ParameterException(
+                    spec.commandLine(), "--connector takes smallrye-kafka or outbox-kafka, and needs --broker kafka");
+        }
         DatabaseProduct database = database();
         if (plan) {
             for (int i = 0; i < runs; i++) {
@@ -125,6 +132,9 @@ public final class Faults implements Callable<Integer> {
         // The one place that stops everything: at the end, at Ctrl-C and at SIGTERM alike.
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-cluster"));
         System.err.println("Logs: " + directory);
+        if (connector != null) {
+            cluster.publishThrough(connector);
+        }
         cluster.start(database, broker);
         try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(directory.resolve("faults.log")), true);
                 TopicReader reader = cluster.reader()) {
