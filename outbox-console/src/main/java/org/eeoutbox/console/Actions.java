@@ -2,9 +2,11 @@ package org.eeoutbox.console;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -21,12 +23,15 @@ record Actions(Backend backend) {
         }
     }
 
-    record Repaired(boolean done, String explanation, List<Diff> changes) {}
+    record Repaired(boolean done, String explanation, Optional<List<Diff>> changes) {}
 
     Record run(Action action, Parameters in, Consumer<Progress> listener) {
         OutboxOperations operations = backend.operations;
         Intent intent = in.intent();
         Consumer<BulkOutcome> progress = outcome -> listener.accept(Progress.of(false, outcome));
+        if (action.isBulk()) {
+            new Queries(backend).requireKnownChannel(in);
+        }
         return switch (action) {
             case REVEAL -> Content.of(reveal(in.id(), intent));
             case REPAIR -> repair(in, intent);
@@ -39,7 +44,7 @@ record Actions(Backend backend) {
             case REPUBLISH_ALL -> Progress.of(true, operations.republish(quarantined(in), intent, progress));
             case DISCARD_ALL -> Progress.of(true, operations.discard(quarantined(in), intent, progress));
             case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
-            case ERASE -> operations.erase(in.aggregate(), in.flag("includeUnpublished"), intent);
+            case ERASE -> erase(in, intent);
             case ERASE_EVENT -> operations.erase(in.id(), intent);
             case RESTART_SEQUENCES -> operations.restartSequences(intent);
         };
@@ -50,6 +55,14 @@ record Actions(Backend backend) {
             throw HttpError.badRequest("Give a filter, or set 'all' to true.");
         }
         return in.criteria(EventState.QUARANTINED);
+    }
+
+    private Erasure erase(Parameters in, Intent intent) {
+        Erasure erasure = backend.operations.erase(in.aggregate(), in.flag("includeUnpublished"), intent);
+        return new Erasure(
+                erasure.done(),
+                erasure.explanation().replace("--include-unpublished", "includeUnpublished"),
+                erasure.rows());
     }
 
     private EventContent reveal(UUID id, Intent intent) {
@@ -65,6 +78,9 @@ record Actions(Backend backend) {
                         : backend.operations.content(id).orElseThrow(() -> HttpError.noEvent(id)),
                 in);
         Outcome outcome = backend.operations.repair(id, edit.repair(), intent);
-        return new Repaired(outcome.done(), outcome.explanation(), intent.dryRun() ? edit.changes() : List.of());
+        return new Repaired(
+                outcome.done(),
+                outcome.explanation(),
+                intent.dryRun() ? Optional.of(edit.changes()) : Optional.empty());
     }
 }

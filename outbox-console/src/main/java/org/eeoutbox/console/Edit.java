@@ -29,6 +29,10 @@ record Edit(EventContent before, EventContent after) {
         }
         String encoding = in.optional("encoding").orElse("text");
         String text = in.values().get("payload");
+        if (encoding.equals("none") && text != null && !text.isBlank()) {
+            throw HttpError.badRequest(
+                    "The encoding none stores a tombstone. Clear the payload, or choose text or base64.");
+        }
         byte[] payload = encoding.equals("none")
                 ? null
                 : text == null ? stored.payload().orElse(null) : decode(text, encoding, type);

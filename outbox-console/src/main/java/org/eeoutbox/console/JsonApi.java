@@ -18,6 +18,7 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
         if (route instanceof Query query) {
             exchange.allow("GET", "HEAD");
             send(
+                    200,
                     JSON,
                     new Queries(backend)
                             .run(query, new Parameters(RequestReader.query(exchange.request)).checkedFor(query)));
@@ -36,11 +37,28 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
             parameters.values().keySet().forEach(parameters::required);
         }
         String type = action.isBulk() ? "application/x-ndjson" : JSON;
-        send(type, new Actions(backend).run(action, parameters, progress -> send(type, progress)));
+        boolean dryRun = parameters.flag("dryRun");
+        Record result = new Actions(backend).run(action, parameters, progress -> report(type, progress, dryRun));
+        if (result instanceof Content) {
+            send(200, type, result);
+        } else {
+            report(type, result, dryRun);
+        }
     }
 
-    private void send(String type, Object result) {
-        exchange.write(200, type, JsonText.write(result) + "\n");
+    private void report(String type, Record outcome, boolean dryRun) {
+        var members = Records.components(outcome);
+        boolean refused = members.get("done") instanceof Boolean done && !done;
+        members.put("dryRun", dryRun);
+        if (dryRun) {
+            members.computeIfPresent(
+                    "explanation", (name, text) -> "Dry run, nothing changed. A real run would report: " + text);
+        }
+        send(refused ? 409 : 200, type, members);
+    }
+
+    private void send(int status, String type, Object result) {
+        exchange.write(status, type, JsonText.write(result) + "\n");
     }
 
     @Override

@@ -44,6 +44,9 @@ record Queries(Backend backend) {
             case QUARANTINE -> new Causes(backend.inspection.quarantineCauses());
             case EVENTS -> {
                 EventPage page = backend.operations.find(in.criteria(in.state()), in.limit(), in.optional("cursor"));
+                if (page.events().isEmpty()) {
+                    requireKnownChannel(in);
+                }
                 yield new Page<>(page.events(), page.next());
             }
             case EVENT -> backend.operations.show(in.id()).orElseThrow(() -> HttpError.noEvent(in.id()));
@@ -52,6 +55,18 @@ record Queries(Backend backend) {
             case AUDIT ->
                 backend.inspection.audit(in.optional("id").map(given -> in.id()), in.limit(), in.optional("cursor"));
         };
+    }
+
+    /** Tells a mistyped channel from one without matches. */
+    void requireKnownChannel(Parameters in) {
+        in.optional("channel").ifPresent(channel -> {
+            List<String> known = backend.inspection.overview().channels().stream()
+                    .map(ChannelStatus::name)
+                    .toList();
+            if (!known.contains(channel)) {
+                throw HttpError.badRequest("Unknown channel '%.100s'. Known channels: %s.".formatted(channel, known));
+            }
+        });
     }
 
     private Channels overview() {
@@ -66,6 +81,9 @@ record Queries(Backend backend) {
 
     private History timeline(Parameters in) {
         Timeline timeline = backend.inspection.timeline(in.aggregate(), in.limit(), in.optional("cursor"));
+        if (timeline.events().items().isEmpty()) {
+            requireKnownChannel(in);
+        }
         return new History(
                 in.aggregate(),
                 timeline.events().items().stream()

@@ -45,6 +45,9 @@ class AccessTest extends EmbeddedConsole {
     @ParameterizedTest
     @EnumSource
     void actingNeedsTheOperatorRole(Action action) {
+        if (action == Action.RESUME) {
+            TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
+        }
         assertThat(statuses(client -> client.get(url(action)))).containsExactly(401, 403, 403, 403, 200);
         assertThat(TABLES.audited()).isEmpty();
 

@@ -45,7 +45,10 @@ class OpenApiTest extends EmbeddedConsole {
                 .containsOnlyKeys(action.parameters());
         Parameters body =
                 action == Action.REVEAL ? valid(action) : valid(action).with("dryRun", "true");
-        assertResponse(operation + "/responses/200", OPERATOR.api(action.path(), body.values()));
+        Reply reply = OPERATOR.api(action.path(), body.values());
+        assertResponse(operation + "/responses/" + reply.status(), reply);
+        assertThat(reply.body().lines()).allMatch(line -> action == Action.REVEAL || line.contains("\"dryRun\":true"));
+        assertThat(reply.json().getString("explanation", "Dry run")).startsWith("Dry run");
         assertThat(TABLES.audited()).isSubsetOf("reveal");
     }
 

@@ -105,7 +105,7 @@ abstract class ServerContract {
         assertThat(clients)
                 .map(client -> client.api("resume", Map.of("channel", "payments", "reason", "test"))
                         .status())
-                .containsExactly(401, 401, 403, 403, 200);
+                .containsExactly(401, 401, 403, 403, 409);
     }
 
     @Test

@@ -54,6 +54,30 @@ class WorkflowTest extends EmbeddedConsole {
     }
 
     @Test
+    void aTombstoneMustComeWithoutAPayload() {
+        Parameters tombstone = valid(Action.REPAIR).with("encoding", "none");
+        assertThat(OPERATOR.api("repair", tombstone.values()).status()).isEqualTo(400);
+        assertThat(OPERATOR.submit(editor(), Map.of("encoding", "none")).text()).contains("Clear the payload");
+        assertThat(TABLES.poison().payload()).isPresent();
+
+        assertThat(OPERATOR.api("repair", tombstone.with("payload", "").values())
+                        .json())
+                .containsOnlyKeys("done", "explanation", "dryRun");
+        assertThat(TABLES.poison().payload()).isEmpty();
+    }
+
+    @Test
+    void refusalsAndMistypedChannelsAreErrors() {
+        assertThat(OPERATOR.api("resume", valid(Action.RESUME).values()).status())
+                .isEqualTo(409);
+        assertThat(OPERATOR.api("discard-all", Map.of("channel", "typo", "reason", "r"))
+                        .json()
+                        .getString("detail"))
+                .contains("Known channels", Tables.MARKUP);
+        assertThat(VIEWER.get("events?channel=typo").text()).contains("Known channels", Tables.MARKUP);
+    }
+
+    @Test
     void clearTextCannotReplaceAnEncryptedPayload() {
         TABLES.sql("UPDATE outbox_quarantine SET content_type = ?", AesGcmProtector.CONTENT_TYPE);
         Reply refused = OPERATOR.api(
@@ -96,7 +120,9 @@ class WorkflowTest extends EmbeddedConsole {
     @Test
     void erasingUnpublishedEventsNeedsTheCheckbox() {
         Reply form = OPERATOR.get(url(Action.ERASE));
-        assertThat(confirm(form).html().select("main button")).isEmpty();
+        Reply refused = confirm(form);
+        assertThat(refused.text()).contains("Preview with unpublished events").doesNotContain("--include");
+        assertThat(confirm(refused).text()).contains("If you confirm");
         Reply preview = OPERATOR.submit(form, Map.of("includeUnpublished", "true"));
         assertThat(preview.text()).contains("Rows in outbox_quarantine: 1");
         assertThat(VIEWER.get(url(Query.TIMELINE)).text()).contains("Event #2 has blocked", "blocked by #2");
