@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-rabbitmq</artifactId>
       <scope>test</scope>
     </dependency>

@@ -11,32 +11,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.eeoutbox.lab.Classpath;
-import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.RabbitMqBroker;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
-import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
-import shop.Billing;
-import shop.Invoice;
-import shop.OrderPlaced;
-import shop.Orders;
-import shop.Shop;
 
 /** The quickstart's unchanged sources on RabbitMQ, without Kafka's jars. Each server starts while the broker is down. */
-class RabbitMqIT {
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    Path directory;
-
+class RabbitMqIT extends ConnectorContract {
     private RabbitMqBroker broker;
 
     @BeforeEach
@@ -56,40 +39,26 @@ class RabbitMqIT {
         broker.close();
     }
 
-    @Test
-    void onPayaraMicro() throws Exception {
-        try (PayaraMicro server = PayaraMicro.builder()
-                .quickStart()
-                .directory(directory.resolve("server"))
-                .deploy(war(jar -> !jar.matches(".*(kafka|zstd|lz4|snappy).*")), "/shop")
-                .start()) {
-            ShopClient.of(server);
-            assertDeliversOnce(server.uri(), server.log());
-        }
+    @Override
+    War withConnector(War war) throws IOException {
+        return war.withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitBinding"))
+                .withLibrary(Classpath.jar(Connection.class.getName()));
     }
 
-    @Test
-    void onWildFly() throws Exception {
-        try (ServerProcess server = WildFly.in(directory)
-                .reactiveMessaging()
-                .deploy(warWithoutSmallRye())
-                .start()) {
-            assertDeliversOnce(server.uri(), server.log());
-        }
+    @Override
+    String channelProperties() {
+        return """
+                mp.messaging.outgoing.orders.connector=outbox-rabbitmq
+                mp.messaging.outgoing.orders.uri=""" + broker.uri();
     }
 
-    @Test
-    void onOpenLiberty() throws Exception {
-        try (ServerProcess server = OpenLiberty.in(directory)
-                .serverXml(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml")))
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
-                .deploy(warWithoutSmallRye())
-                .start()) {
-            assertDeliversOnce(server.uri(), server.log());
-        }
+    @Override
+    boolean needsKafkaClient() {
+        return false;
     }
 
-    private void assertDeliversOnce(URI server, Path log) throws Exception {
+    @Override
+    void assertDeliversOnce(URI server, Path log) throws Exception {
         ShopClient shop = new ShopClient(server.resolve("shop/api/"));
         shop.post("orders", "application/x-www-form-urlencoded", "total=1.11");
         broker.start();
@@ -125,27 +94,5 @@ class RabbitMqIT {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUri(broker.uri());
         return factory.newConnection();
-    }
-
-    private Path warWithoutSmallRye() throws IOException {
-        return war(jar -> jar.matches("(outbox-(?!smallrye|starter)|uuid-creator|slf4j-api).*"));
-    }
-
-    private Path war(Predicate<String> libraries) throws IOException {
-        War war = War.create(directory.resolve("shop.war"));
-        for (Class<?> type : List.of(Billing.class, Invoice.class, OrderPlaced.class, Orders.class, Shop.class)) {
-            war.withClass(type);
-        }
-        return war.withLibrariesOf(GettingStarted.WAR, libraries)
-                .withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitBinding"))
-                .withLibrary(Classpath.jar(Connection.class.getName()))
-                .withResource(
-                        "META-INF/persistence.xml",
-                        GettingStarted.files().get("src/main/resources/META-INF/persistence.xml"))
-                .withResource("META-INF/microprofile-config.properties", """
-                        outbox.schema=create
-                        mp.messaging.outgoing.orders.connector=outbox-rabbitmq
-                        mp.messaging.outgoing.orders.uri=""" + broker.uri())
-                .path();
     }
 }

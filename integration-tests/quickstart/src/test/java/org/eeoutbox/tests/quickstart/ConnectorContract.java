@@ -1,0 +1,91 @@
+package org.eeoutbox.tests.quickstart;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.OpenLiberty;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.War;
+import org.eeoutbox.lab.WildFly;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import shop.Billing;
+import shop.Invoice;
+import shop.OrderPlaced;
+import shop.Orders;
+import shop.Shop;
+
+/** The quickstart's unchanged sources on each server, with one of the outbox's own connectors. */
+abstract class ConnectorContract {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    /** Adds the connector's jars. */
+    abstract War withConnector(War war) throws IOException;
+
+    /** The lines that configure the channel {@code orders}. */
+    abstract String channelProperties();
+
+    abstract boolean needsKafkaClient();
+
+    /** Called with the server up and the broker down. */
+    abstract void assertDeliversOnce(URI server, Path log) throws Exception;
+
+    @Test
+    void onPayaraMicro() throws Exception {
+        try (PayaraMicro server = PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve("server"))
+                .deploy(war(jar -> needsKafkaClient() || !jar.matches(".*(kafka|zstd|lz4|snappy).*")), "/shop")
+                .start()) {
+            ShopClient.of(server);
+            assertDeliversOnce(server.uri(), server.log());
+        }
+    }
+
+    @Test
+    void onWildFly() throws Exception {
+        try (ServerProcess server = WildFly.in(directory)
+                .reactiveMessaging()
+                .deploy(warWithoutSmallRye())
+                .start()) {
+            assertDeliversOnce(server.uri(), server.log());
+        }
+    }
+
+    @Test
+    void onOpenLiberty() throws Exception {
+        try (ServerProcess server = OpenLiberty.in(directory)
+                .serverXml(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml")))
+                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+                .deploy(warWithoutSmallRye())
+                .start()) {
+            assertDeliversOnce(server.uri(), server.log());
+        }
+    }
+
+    private Path warWithoutSmallRye() throws IOException {
+        return war(jar -> jar.matches("(outbox-(?!smallrye|starter)|uuid-creator|slf4j-api).*")
+                || (needsKafkaClient() && jar.startsWith("kafka-clients")));
+    }
+
+    private Path war(Predicate<String> libraries) throws IOException {
+        War war = War.create(directory.resolve("shop.war"));
+        for (Class<?> type : List.of(Billing.class, Invoice.class, OrderPlaced.class, Orders.class, Shop.class)) {
+            war.withClass(type);
+        }
+        return withConnector(war)
+                .withLibrariesOf(GettingStarted.WAR, libraries)
+                .withResource(
+                        "META-INF/persistence.xml",
+                        GettingStarted.files().get("src/main/resources/META-INF/persistence.xml"))
+                .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\n" + channelProperties())
+                .path();
+    }
+}
