@@ -5,4 +5,7 @@
   <security-role>
     <role-name>outbox-operator</role-name>
   </security-role>
+  <security-role>
+    <role-name>outbox-viewer</role-name>
+  </security-role>
 </web-fragment>
