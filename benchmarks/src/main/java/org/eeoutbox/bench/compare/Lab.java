@@ -22,7 +22,7 @@ final class Lab implements AutoCloseable {
             "outbox",
             "outbox-throughput",
             "outbox-cdc",
-            "outbox-kafka",
+            "outbox-smallrye",
             "gruelbox",
             "modulith",
             "debezium",
@@ -38,6 +38,19 @@ final class Lab implements AutoCloseable {
     /** As docs/benchmarks.md recommends it for large backlogs. */
     private static final Map<String, String> THROUGHPUT =
             Map.of("outbox.retention", "PT0S", "outbox.relay.batch-size", "2000");
+
+    /** SmallRye's connector, with the settings that it needs to be fast. */
+    private static final Map<String, String> SMALLRYE = Map.of(
+            PayaraOutbox.CONNECTOR,
+            "smallrye-kafka",
+            "mp.messaging.outgoing.outbox.value.serializer",
+            "org.apache.kafka.common.serialization.ByteArraySerializer",
+            "mp.messaging.outgoing.outbox.linger.ms",
+            "0",
+            "mp.messaging.outgoing.outbox.batch.size",
+            "131072",
+            "mp.messaging.outgoing.outbox.max-inflight-messages",
+            "10000");
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<Contender, Topic> contenders = new LinkedHashMap<>();
@@ -104,9 +117,7 @@ final class Lab implements AutoCloseable {
             case "outbox" -> new PayaraOutbox(name, Map.of(), false, database.withOutbox(), site, broker);
             case "outbox-cdc" -> new PayaraOutbox(name, Map.of(), true, database.withOutbox(), site, broker);
             case "outbox-throughput" -> new PayaraOutbox(name, THROUGHPUT, false, database.withOutbox(), site, broker);
-            case "outbox-kafka" ->
-                new PayaraOutbox(
-                        name, Map.of(PayaraOutbox.CONNECTOR, name), false, database.withOutbox(), site, broker);
+            case "outbox-smallrye" -> new PayaraOutbox(name, SMALLRYE, false, database.withOutbox(), site, broker);
             case "hand-read" -> new HandWritten(name, false, database.withOutbox(), broker);
             case "hand-delete" -> new HandWritten(name, true, database.withOutbox(), broker);
             default -> new Peer(name, database, site, broker);

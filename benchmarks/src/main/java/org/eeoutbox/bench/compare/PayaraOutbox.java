@@ -111,7 +111,7 @@ final class PayaraOutbox implements Writing {
     @Override
     public String settings() {
         return "EE Outbox in Payara Micro, -Xmx1g, " + (followsLog ? "the resource adapter" : "polling")
-                + ", " + configuration.getOrDefault(CONNECTOR, "smallrye-kafka") + ", "
+                + ", " + configuration.getOrDefault(CONNECTOR, "outbox-kafka") + ", "
                 + (configuration.isEmpty() ? "defaults" : new TreeMap<>(configuration))
                 + "; the relay's own transactions with synchronous_commit off";
     }

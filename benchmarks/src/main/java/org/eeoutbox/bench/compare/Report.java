@@ -24,6 +24,7 @@ final class Report {
     private static final String[][] MEANINGS = {
         {"drain_vs_gruelbox", "backlog throughput vs gruelbox"},
         {"drain_vs_debezium", "backlog throughput vs Debezium"},
+        {"drain_throughput_vs_debezium", "backlog throughput without history vs Debezium"},
         {"drain_vs_hand", "backlog throughput vs hand-read"},
         {"drain_hot_vs_debezium", "backlog throughput with few aggregates vs Debezium"},
         {"drain_hot_vs_gruelbox", "backlog throughput with few aggregates vs gruelbox"},

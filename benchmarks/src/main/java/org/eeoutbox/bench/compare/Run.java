@@ -80,6 +80,9 @@ final class Run {
         Table table = backlog(Kind.drain, new Work(plan.backlog(), AGGREGATES));
         report.headline("drain_vs_gruelbox", table.ratio(OUTBOX, "gruelbox", Drain.RATE));
         report.headline("drain_vs_debezium", table.ratio(OUTBOX, "debezium", Drain.RATE));
+        if (lab.outbox(THROUGHPUT).isPresent()) {
+            report.headline("drain_throughput_vs_debezium", table.ratio(THROUGHPUT, "debezium", Drain.RATE));
+        }
         report.headline("drain_vs_hand", table.ratio(OUTBOX, "hand-read", Drain.RATE));
     }
 
