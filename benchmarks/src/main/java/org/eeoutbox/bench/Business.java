@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /** An application's transactions: eight connections, each of which updates one row after the other. */
@@ -27,6 +28,17 @@ public final class Business {
      * @param slowMillis what all but one in a hundred took at most
      */
     public record Pace(double perSecond, double slowMillis) {}
+
+    /** The time in which transactions run. */
+    public interface Window {
+
+        /**
+         * Returns when the time is over.
+         *
+         * @throws InterruptedException if interrupted
+         */
+        void awaitEnd() throws InterruptedException;
+    }
 
     /**
      * Makes its table.
@@ -52,15 +64,32 @@ public final class Business {
      * @throws InterruptedException if interrupted
      */
     public Pace run(Duration time) throws InterruptedException {
+        return runDuring(() -> Thread.sleep(time.toMillis()));
+    }
+
+    /**
+     * Runs transactions until a wait ends.
+     *
+     * @param window the wait
+     * @return their speed
+     * @throws InterruptedException if interrupted
+     */
+    public Pace runDuring(Window window) throws InterruptedException {
         long begin = System.nanoTime();
+        AtomicBoolean ended = new AtomicBoolean();
         List<List<Long>> times = new ArrayList<>();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < CONNECTIONS; i++) {
             List<Long> ofThread = new ArrayList<>();
             times.add(ofThread);
-            Thread thread = new Thread(() -> transfer(begin + time.toNanos(), ofThread));
+            Thread thread = new Thread(() -> transfer(ended, ofThread));
             threads.add(thread);
             thread.start();
+        }
+        try {
+            window.awaitEnd();
+        } finally {
+            ended.set(true);
         }
         for (Thread thread : threads) {
             thread.join();
@@ -70,11 +99,11 @@ public final class Business {
         return new Pace(nanos.size() / seconds, nanos.get(nanos.size() * 99 / 100) / 1e6);
     }
 
-    private void transfer(long until, List<Long> nanos) {
+    private void transfer(AtomicBoolean ended, List<Long> nanos) {
         try (Connection connection = source.getConnection();
                 PreparedStatement update =
                         connection.prepareStatement("UPDATE account SET balance = balance + 1 WHERE id = ?")) {
-            for (long begin = System.nanoTime(); begin - until < 0; begin = System.nanoTime()) {
+            for (long begin = System.nanoTime(); !ended.get(); begin = System.nanoTime()) {
                 update.setInt(1, ThreadLocalRandom.current().nextInt(ACCOUNTS));
                 update.executeUpdate();
                 nanos.add(System.nanoTime() - begin);

@@ -40,13 +40,13 @@ final class Deployment {
         }
     }
 
-    /** The same application, which neither stores events nor sends them: no library, no channel, one entity. */
+    /** The same application, which neither stores events nor sends them: no library, no channel, two entities. */
     private static Path without(Path war, Path directory) throws IOException {
         Path copy = Files.copy(war, directory.resolve("without.war"), StandardCopyOption.REPLACE_EXISTING);
         try (FileSystem content = FileSystems.newFileSystem(copy)) {
             Path classes = content.getPath("WEB-INF/classes");
             delete(content.getPath("WEB-INF/lib"), ".*");
-            delete(classes.resolve("org/eeoutbox/bench/app"), "(?!PlainRow).*");
+            delete(classes.resolve("org/eeoutbox/bench/app"), "(?!PlainRow|Account).*");
             Files.delete(classes.resolve("META-INF/microprofile-config.properties"));
             Path unit = classes.resolve("META-INF/persistence.xml");
             Files.writeString(unit, Files.readString(unit).replaceAll("<mapping-file>.*</mapping-file>", ""));

@@ -12,6 +12,7 @@ import org.eeoutbox.bench.Business;
 final class Interference {
 
     static final String SPEED = "transactions/s, ratio to none";
+    static final String P99 = "slowest 1 %, ratio to none";
 
     private static final Duration TIME = Duration.ofSeconds(3);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -50,15 +51,11 @@ final class Interference {
         contender.go();
         try {
             topic.recordsPerSecond(1, PATIENCE);
-            long before = topic.arrived();
-            Business.Pace beside = business.run(TIME);
-            long after = topic.arrived();
-            if (after >= share.events()) {
-                throw new IllegalStateException("The backlog of " + contender.name() + " was gone too soon.");
-            }
-            table.add(contender.name(), Drain.RATE, (after - before) / (double) TIME.toSeconds());
+            DrainWindow window = new DrainWindow(topic::arrived, share.events(), TIME, System::nanoTime);
+            Business.Pace beside = business.runDuring(window::awaitEnd);
+            table.add(contender.name(), Drain.RATE, window.perSecond());
             table.add(contender.name(), SPEED, beside.perSecond() / alone.perSecond());
-            table.add(contender.name(), "slowest 1 %, ratio to none", beside.slowMillis() / alone.slowMillis());
+            table.add(contender.name(), P99, beside.slowMillis() / alone.slowMillis());
             topic.recordsPerSecond(share.events(), PATIENCE);
         } finally {
             contender.halt();

@@ -20,6 +20,7 @@ final class Recorded {
             "latency200_vs_gruelbox",
             "latency200_p50_ms",
             "latency200_p99_ms",
+            "interference_p99",
             "idle_statements_per_s",
             "sustained_per_s",
             "overload_back_s");

@@ -1,5 +1,6 @@
 package org.eeoutbox.bench.compare;
 
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -13,6 +14,8 @@ final class Run {
     private static final String OUTBOX = "outbox";
     private static final String THROUGHPUT = "outbox-throughput";
     private static final String CONTENDER = "contender";
+    private static final String IN_SERVER = "outbox, load in the server";
+    private static final Duration LOAD_WARM_UP = Duration.ofSeconds(25);
     private static final int AGGREGATES = 1_000;
     private static final int HOT_AGGREGATES = 20;
 
@@ -182,9 +185,26 @@ final class Run {
 
     private void interference() throws Exception {
         Table table = report.table("interference", "Application performance during a drain", CONTENDER);
+        Optional<Map.Entry<PayaraOutbox, Topic>> outbox = lab.outbox(OUTBOX);
+        if (outbox.isPresent()) {
+            failures.alone(
+                    IN_SERVER,
+                    () -> interference(
+                            table,
+                            IN_SERVER,
+                            outbox.get().getKey(),
+                            outbox.get().getValue()));
+        }
+        report.headline("interference_speed", table.median(IN_SERVER, Interference.SPEED));
+        report.headline("interference_p99", table.median(IN_SERVER, Interference.P99));
         new Interference(lab.contenders(), failures)
                 .measure(table, new Work(2 * plan.backlog(), AGGREGATES), plan.rounds());
-        report.headline("interference_speed", table.median(OUTBOX, Interference.SPEED));
+    }
+
+    private void interference(Table table, String row, PayaraOutbox server, Topic topic) throws Exception {
+        ServerInterference interference = new ServerInterference(server, topic);
+        interference.prepare(LOAD_WARM_UP);
+        interference.measure(table, row, new Work(2 * plan.backlog(), AGGREGATES), plan.rounds());
     }
 
     private void deployment() throws Exception {

@@ -87,6 +87,14 @@ public class Writer {
         }
     }
 
+    /** A business transaction: updates an account and fires an ordered event of that account. */
+    @Transactional
+    public void credit(int accountId) {
+        Account account = em.find(Account.class, accountId);
+        account.credit(1);
+        ordered.fire(new Ordered("account-" + account.id(), TOTAL, NOTE));
+    }
+
     /** What a team writes that has no inbox: the key and the effect in one transaction. */
     @Transactional
     public void keyByHand() {

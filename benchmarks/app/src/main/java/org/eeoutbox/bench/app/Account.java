@@ -1,0 +1,31 @@
+package org.eeoutbox.bench.app;
+
+import jakarta.persistence.Cacheable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import org.jspecify.annotations.NullMarked;
+
+/** The row that a business transaction reads and updates. */
+@Entity
+@Table(name = "customer_account")
+@Cacheable(false)
+@NullMarked
+public class Account {
+
+    @Id
+    private int id;
+
+    private long balance;
+
+    /** For the provider. */
+    protected Account() {}
+
+    int id() {
+        return id;
+    }
+
+    void credit(long amount) {
+        balance += amount;
+    }
+}
