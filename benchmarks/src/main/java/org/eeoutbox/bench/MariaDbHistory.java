@@ -3,6 +3,7 @@ package org.eeoutbox.bench;
 import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.eeoutbox.bench.kit.Payloads;
 
 /** History in one table, which is deleted from in batches. */
 final class MariaDbHistory extends HistoryDatabase {
@@ -22,7 +23,7 @@ final class MariaDbHistory extends HistoryDatabase {
                 + " sequence, content_type, payload, occurred_at) SELECT 'orders', (seq % " + aggregates + ") % "
                 + Drain.SHARDS + ", UUID(), 'order', CONCAT('a-', seq % " + aggregates
                 + "), 'order.placed', 1, seq DIV "
-                + aggregates + " + 1, 'application/json', REPEAT('x', 1000), UTC_TIMESTAMP(6) FROM seq_0_to_"
+                + aggregates + " + 1, 'application/json', '" + Payloads.json("a", 1) + "', UTC_TIMESTAMP(6) FROM seq_0_to_"
                 + (events - 1));
         execute("ANALYZE TABLE outbox_event");
     }

@@ -3,6 +3,7 @@ package org.eeoutbox.bench;
 import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.eeoutbox.bench.kit.Payloads;
 
 /** History in partitions of an hour, which are dropped. */
 final class PostgreSqlHistory extends HistoryDatabase {
@@ -19,7 +20,7 @@ final class PostgreSqlHistory extends HistoryDatabase {
         execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) SELECT 'orders', (i % " + aggregates + ") % "
                 + Drain.SHARDS + ", gen_random_uuid(), 'order', 'a-' || i % " + aggregates + ", 'order.placed', 1, i / "
-                + aggregates + " + 1, 'application/json', convert_to(repeat('x', 1000), 'UTF8'), now()"
+                + aggregates + " + 1, 'application/json', convert_to('" + Payloads.json("a", 1) + "', 'UTF8'), now()"
                 + " FROM generate_series(0, " + (events - 1) + ") i");
         execute("VACUUM ANALYZE outbox_event");
         execute("CHECKPOINT");

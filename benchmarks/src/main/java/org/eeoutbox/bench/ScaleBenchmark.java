@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.eeoutbox.bench.Drain.Measure;
+import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.KafkaBroker;
@@ -173,7 +174,7 @@ final class ScaleBenchmark implements AutoCloseable {
                 + " sequence, content_type, payload, occurred_at" + (waiting ? ", reason" : "") + ") SELECT '" + channel
                 + "', (i % " + aggregates + ") % " + Drain.SHARDS + ", gen_random_uuid(), 'order', '"
                 + (waiting ? "blocked-" : "a-") + "' || i % " + aggregates + ", 'order.placed', 1, i / " + aggregates
-                + " + 1, 'application/json', convert_to(repeat('x', 1000), 'UTF8'), now()"
+                + " + 1, 'application/json', convert_to('" + Payloads.json("a", 1) + "', 'UTF8'), now()"
                 + (waiting ? ", '" + reason + "'" : "") + " FROM generate_series(0, " + (rows - 1) + ") i";
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -92,7 +93,7 @@ final class ThrottleBenchmark {
             execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                     + " sequence, content_type, payload, occurred_at) SELECT 'orders', (i % 1000) % " + Drain.SHARDS
                     + ", gen_random_uuid(), 'order', 'a-' || i % 1000, 'order.placed', 1, i / 1000 + 1,"
-                    + " 'application/json', convert_to(repeat('x', 1000), 'UTF8'), now() FROM generate_series(0, "
+                    + " 'application/json', convert_to('" + Payloads.json("a", 1) + "', 'UTF8'), now() FROM generate_series(0, "
                     + (backlog - 1) + ") i");
         }
         execute("VACUUM ANALYZE outbox_event");

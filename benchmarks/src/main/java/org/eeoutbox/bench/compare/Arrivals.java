@@ -7,6 +7,7 @@ import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.eeoutbox.bench.kit.Payloads;
 
 /** A consumer that notes when each numbered event came first. */
 final class Arrivals {
@@ -36,7 +37,7 @@ final class Arrivals {
         while (missing > 0 && !(written && System.nanoTime() - last > PATIENCE.toNanos())) {
             for (ConsumerRecord<byte[], byte[]> found : consumer.poll(POLL)) {
                 last = System.nanoTime();
-                int number = number(found.value());
+                int number = Payloads.number(found.value());
                 if (micros[number] == 0) {
                     micros[number] = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
                     missing--;
@@ -49,21 +50,6 @@ final class Arrivals {
     void end() throws InterruptedException {
         missing = 0;
         thread.join();
-    }
-
-    /** The digits before the first " x". */
-    static int number(byte[] payload) {
-        int number = 0;
-        for (int i = 0; i + 1 < payload.length; i++) {
-            if (payload[i] >= '0' && payload[i] <= '9') {
-                number = 10 * number + payload[i] - '0';
-            } else if (payload[i] == ' ' && payload[i + 1] == 'x') {
-                return number;
-            } else {
-                number = 0;
-            }
-        }
-        throw new IllegalArgumentException("An event without a number");
     }
 
     /**

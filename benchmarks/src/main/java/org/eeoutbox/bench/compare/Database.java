@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import javax.sql.DataSource;
+import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.lab.Postgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -37,7 +38,9 @@ final class Database {
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE " + name);
         }
-        return new Database(server, name);
+        Database database = new Database(server, name);
+        database.execute(Payloads.sampleTable());
+        return database;
     }
 
     /** Makes the outbox's tables as its users do. */

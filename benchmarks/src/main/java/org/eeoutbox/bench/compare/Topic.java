@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.lab.KafkaBroker;
 
 /** What arrives in a topic. Not thread-safe. */
@@ -88,7 +89,7 @@ final class Topic implements AutoCloseable {
     }
 
     /**
-     * Reads so many events, whose payloads begin with their numbers; some may have come more than once.
+     * Reads so many events, whose payloads have their numbers; some may have come more than once.
      *
      * @return how many came after a later one of their aggregate
      * @throws IllegalStateException if one is missing, and nothing new comes for so long
@@ -100,7 +101,7 @@ final class Topic implements AutoCloseable {
         long last = System.nanoTime();
         while (deliveries.events() < events) {
             ConsumerRecords<byte[], byte[]> found = consumer.poll(POLL);
-            found.forEach(one -> deliveries.add(new String(one.key(), StandardCharsets.UTF_8), number(one.value())));
+            found.forEach(one -> deliveries.add(new String(one.key(), StandardCharsets.UTF_8), Payloads.number(one.value())));
             if (!found.isEmpty()) {
                 last = System.nanoTime();
             } else if (System.nanoTime() - last > patience.toNanos()) {
@@ -109,14 +110,6 @@ final class Topic implements AutoCloseable {
             }
         }
         return deliveries.late();
-    }
-
-    private static int number(byte[] payload) {
-        int number = 0;
-        for (int i = 0; payload[i] != ' '; i++) {
-            number = 10 * number + payload[i] - '0';
-        }
-        return number;
     }
 
     @Override

@@ -1,20 +1,19 @@
 package org.eeoutbox.bench.compare;
 
 import java.util.Locale;
+import org.eeoutbox.bench.kit.Payloads;
 
 /**
- * A backlog: committed events of {@link #PAYLOAD} bytes that nobody has published yet.
+ * A backlog: committed events of about 1 KB that nobody has published yet.
  *
  * @param events how many
  * @param aggregates how many aggregates they belong to, in turn
  */
 record Work(int events, int aggregates) {
 
-    static final int PAYLOAD = 1_000;
-
-    /** SQL for the payload of the i-th event as text: its number within its aggregate, and blanks. */
+    /** SQL for the payload of the i-th event as text. */
     String payload() {
-        return "rpad((i / " + aggregates + " + 1)::text, " + PAYLOAD + ")";
+        return Payloads.sql(aggregates);
     }
 
     String size() {

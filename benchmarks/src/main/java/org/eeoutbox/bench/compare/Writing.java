@@ -6,7 +6,7 @@ interface Writing extends Contender {
     /**
      * Commits transactions and returns after the last.
      *
-     * @param first the number of the first event; each has its number before the first " x" of its payload
+     * @param first the number of the first event; each has its number in its payload
      * @param phase how many, and how fast
      * @return a line for each, in the order of their numbers: the microseconds since 1970 at which it had committed
      */

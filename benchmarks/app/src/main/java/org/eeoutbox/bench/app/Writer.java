@@ -9,7 +9,6 @@ import jakarta.json.bind.JsonbBuilder;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -19,6 +18,8 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.bench.app.Facts.Ordered;
 import org.eeoutbox.bench.app.Facts.Unordered;
+import org.eeoutbox.bench.kit.Order;
+import org.eeoutbox.bench.kit.Orders;
 import org.eeoutbox.bench.kit.Pacer;
 
 /** One transaction of each kind. All serialise an equal payload of about 1 KB by JSON-B and draw an id of version 7. */
@@ -27,8 +28,6 @@ public class Writer {
 
     private static final int AGGREGATES = 10_000;
     private static final int SHARDS = 8;
-    private static final BigDecimal TOTAL = new BigDecimal("12.50");
-    private static final String NOTE = "n".repeat(950);
 
     private final Jsonb jsonb = JsonbBuilder.create();
 
@@ -46,7 +45,7 @@ public class Writer {
     public void persist(int rows) {
         for (int i = 0; i < rows; i++) {
             String id = aggregate();
-            byte[] payload = jsonb.toJson(new Unordered(id, TOTAL, NOTE)).getBytes(StandardCharsets.UTF_8);
+            byte[] payload = jsonb.toJson(new Unordered(id, 1, order())).getBytes(StandardCharsets.UTF_8);
             em.persist(new PlainRow(
                     UuidCreator.getTimeOrderedEpoch(),
                     Math.floorMod(id.hashCode(), SHARDS),
@@ -60,14 +59,14 @@ public class Writer {
     @Transactional
     public void unordered(int events) {
         for (int i = 0; i < events; i++) {
-            unordered.fire(new Unordered(aggregate(), TOTAL, NOTE));
+            unordered.fire(new Unordered(aggregate(), 1, order()));
         }
     }
 
     /** Ordered events with a content that the caller can recognise. */
     @Transactional
     public void write(List<Pacer.Event> events) {
-        events.forEach(event -> ordered.fire(new Ordered(event.aggregate(), TOTAL, event.payload())));
+        events.forEach(event -> ordered.fire(new Ordered(event.aggregate(), event.number(), Orders.sample(event.number()))));
     }
 
     /** Ordered events of one aggregate, which another transaction also writes now and then. */
@@ -75,7 +74,7 @@ public class Writer {
     public void ordered(int events) {
         String id = aggregate();
         for (int i = 0; i < events; i++) {
-            ordered.fire(new Ordered(id, TOTAL, NOTE));
+            ordered.fire(new Ordered(id, 1, order()));
         }
     }
 
@@ -83,7 +82,7 @@ public class Writer {
     @Transactional
     public void aggregates(int events) {
         for (int i = 0; i < events; i++) {
-            ordered.fire(new Ordered(aggregate(), TOTAL, NOTE));
+            ordered.fire(new Ordered(aggregate(), 1, order()));
         }
     }
 
@@ -92,7 +91,7 @@ public class Writer {
     public void credit(int accountId) {
         Account account = em.find(Account.class, accountId);
         account.credit(1);
-        ordered.fire(new Ordered("account-" + account.id(), TOTAL, NOTE));
+        ordered.fire(new Ordered("account-" + account.id(), 1, order()));
     }
 
     /** What a team writes that has no inbox: the key and the effect in one transaction. */
@@ -108,6 +107,10 @@ public class Writer {
     @Idempotent("bench")
     public void consume(ReceivedEvent event) {
         persist(1);
+    }
+
+    private static Order order() {
+        return Orders.sample(ThreadLocalRandom.current().nextInt());
     }
 
     private static String aggregate() {

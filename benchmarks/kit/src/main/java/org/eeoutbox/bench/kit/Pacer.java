@@ -20,7 +20,6 @@ public final class Pacer {
 
     private static final int THREADS = 8;
     private static final int AGGREGATES = 1_000;
-    private static final int PAYLOAD = 1_000;
 
     private Pacer() {}
 
@@ -28,9 +27,19 @@ public final class Pacer {
      * What is to be published.
      *
      * @param aggregate the id of the event's aggregate
-     * @param payload the event's content
+     * @param number by which a consumer recognises it
      */
-    public record Event(String aggregate, String payload) {}
+    public record Event(String aggregate, int number) {
+
+        /**
+         * The event's content, for writers that do not serialise it themselves.
+         *
+         * @return JSON
+         */
+        public String payload() {
+            return Payloads.json(aggregate, number);
+        }
+    }
 
     /** Stores events in one transaction. */
     public interface Transaction {
@@ -60,8 +69,7 @@ public final class Pacer {
      * @param threads makes the threads
      * @param pace what is written, and how fast
      * @param transaction what to do
-     * @return a line per event, in their order: the microseconds since 1970 at which it had committed. The payload of each
-     *     begins with its number and a blank.
+     * @return a line per event, in their order: the microseconds since 1970 at which it had committed.
      * @throws ExecutionException if a transaction fails
      * @throws InterruptedException if interrupted
      */
@@ -76,7 +84,7 @@ public final class Pacer {
                 awaitNanos(begin + i * 1_000_000_000L / pace.perSecond());
                 int end = Math.min(i + step, committed.length);
                 transaction.run(IntStream.range(pace.first() + i, pace.first() + end)
-                        .mapToObj(number -> new Event("order-" + number % AGGREGATES, payload(number)))
+                        .mapToObj(number -> new Event("order-" + number % AGGREGATES, number))
                         .toList());
                 Arrays.fill(committed, i, end, ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
             }
@@ -98,10 +106,5 @@ public final class Pacer {
         for (long left = time - System.nanoTime(); left > 0; left = time - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
-    }
-
-    private static String payload(int number) {
-        String text = number + " ";
-        return text + "x".repeat(PAYLOAD - text.length());
     }
 }

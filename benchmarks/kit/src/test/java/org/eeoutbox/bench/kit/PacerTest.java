@@ -3,6 +3,7 @@ package org.eeoutbox.bench.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +23,7 @@ class PacerTest {
         String committed = Pacer.run(Thread::new, new Pace(100, 20, 200, 3), events -> {
             long now = System.nanoTime() - begin;
             events.forEach(event -> {
-                assertThat(event.payload()).hasSize(1_000);
-                runs.put(Integer.parseInt(event.payload().split(" ")[0]), now);
+                runs.put(Payloads.number(event.payload().getBytes(StandardCharsets.UTF_8)), now);
             });
             transactions.add(events.size());
         });

@@ -3,6 +3,7 @@ package org.eeoutbox.bench.modulith;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.eeoutbox.bench.kit.Pacer;
+import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.bench.peers.Peer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -29,7 +30,7 @@ final class Modulith implements Peer {
     @Override
     public void lay(int events, int aggregates) {
         database.execute("TRUNCATE event_publication");
-        write(List.of(new Pacer.Event("@aggregate", "@payload")));
+        transactions.executeWithoutResult(status -> context.publishEvent(new Placed("@aggregate", "@payload")));
         while (database.queryForObject(
                         "SELECT count(*) FROM event_publication WHERE status = 'COMPLETED'", Integer.class)
                 == 0) {
@@ -38,8 +39,8 @@ final class Modulith implements Peer {
         database.execute("INSERT INTO event_publication (id, listener_id, event_type, serialized_event,"
                 + " publication_date, status, completion_attempts, last_resubmission_date)"
                 + " SELECT gen_random_uuid(), listener_id, event_type, replace(replace(serialized_event,"
-                + " '@aggregate', 'order-' || i % " + aggregates + "), '@payload', rpad((i / " + aggregates
-                + " + 1)::text, 1000)), now(), 'PUBLISHED', 1, now()"
+                + " '@aggregate', 'order-' || i % " + aggregates + "), '@payload', " + Payloads.escapedSql(aggregates)
+                + "), now(), 'PUBLISHED', 1, now()"
                 + " FROM event_publication, generate_series(0, " + (events - 1) + ") i");
         database.execute("DELETE FROM event_publication WHERE status = 'COMPLETED'");
     }

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.eeoutbox.bench.kit.Pacer;
+import org.eeoutbox.bench.kit.Payloads;
 
 /** Debezium's embedded engine with its Outbox Event Router, and a producer behind it. */
 final class Debezium implements Peer {
@@ -54,7 +55,7 @@ final class Debezium implements Peer {
         settings.setProperty("transforms.outbox.type", "io.debezium.transforms.outbox.EventRouter");
         // So that the slot is there before the first backlog; an engine that has not streamed yet does not stop.
         go();
-        write(List.of(new Pacer.Event("first", "0 x")));
+        write(List.of(new Pacer.Event("first", 0)));
         started.await();
         halt();
     }
@@ -102,8 +103,8 @@ final class Debezium implements Peer {
         for (int first = 0; first < events; first += TOGETHER) {
             int last = Math.min(first + TOGETHER, events) - 1;
             execute("INSERT INTO outboxevent SELECT gen_random_uuid(), 'order', 'order-' || i % " + aggregates
-                    + ", 'placed', convert_to(rpad((i / " + aggregates
-                    + " + 1)::text, 1000), 'UTF8') FROM generate_series(" + first + ", " + last + ") i");
+                    + ", 'placed', convert_to(" + Payloads.sql(aggregates)
+                    + ", 'UTF8') FROM generate_series(" + first + ", " + last + ") i");
         }
     }
 

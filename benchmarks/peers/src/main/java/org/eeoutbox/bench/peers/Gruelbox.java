@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eeoutbox.bench.kit.Pacer;
+import org.eeoutbox.bench.kit.Payloads;
 
 /** transaction-outbox by gruelbox: calls that are stored with the transaction and made after it. */
 final class Gruelbox implements Peer {
@@ -74,8 +75,8 @@ final class Gruelbox implements Peer {
         transactions.inTransaction(() -> send(storing, "@aggregate", "@payload"));
         execute("INSERT INTO txno_outbox SELECT (jsonb_populate_record(t, jsonb_build_object('id', gen_random_uuid(),"
                 + " 'nextattempttime', now() - interval '1 day', 'invocation', replace(replace(t.invocation,"
-                + " '@aggregate', 'order-' || i % " + aggregates + "), '@payload', rpad((i / " + aggregates
-                + " + 1)::text, 1000))))).* FROM txno_outbox t, generate_series(0, " + (events - 1) + ") i");
+                + " '@aggregate', 'order-' || i % " + aggregates + "), '@payload', " + Payloads.escapedSql(aggregates)
+                + ")))).* FROM txno_outbox t, generate_series(0, " + (events - 1) + ") i");
         execute("DELETE FROM txno_outbox WHERE invocation LIKE '%@payload%'");
     }
 
