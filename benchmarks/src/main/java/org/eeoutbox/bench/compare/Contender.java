@@ -1,6 +1,7 @@
 package org.eeoutbox.bench.compare;
 
 import java.sql.SQLException;
+import java.util.Set;
 
 /** One way from the database to Kafka. Used by one thread. */
 interface Contender extends AutoCloseable {
@@ -19,6 +20,16 @@ interface Contender extends AutoCloseable {
 
     /** The process that sends them. */
     long pid();
+
+    /** All processes that send them. */
+    default Set<Long> pids() {
+        return Set.of(pid());
+    }
+
+    /** Whether an event out of order fails the run. */
+    default boolean mustKeepOrder() {
+        return false;
+    }
 
     /** Returns when it can be measured. */
     default void awaitReady() {}

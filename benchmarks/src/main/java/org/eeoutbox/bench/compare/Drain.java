@@ -45,7 +45,7 @@ final class Drain {
         Topic topic = contenders.get(contender);
         contender.lay(work);
         topic.begin();
-        Processors processors = new Processors(contender.pid(), broker);
+        Processors processors = new Processors(contender.pids(), broker);
         contender.go();
         try {
             double rate = topic.recordsPerSecond(work.events(), PATIENCE);
@@ -54,7 +54,7 @@ final class Drain {
             processors.report(table, contender.name(), work.events());
             int late = topic.outOfOrder(work.events(), PATIENCE);
             table.add(contender.name(), "out of order", late);
-            if (late > 0 && contender instanceof PayaraOutbox) {
+            if (late > 0 && contender.mustKeepOrder()) {
                 failures.add(
                         contender.name() + " failed: " + late + " events came after later ones of their aggregate.");
             }

@@ -9,6 +9,8 @@ enum Kind {
     drain,
     /** A backlog of few aggregates leaves. */
     hot,
+    /** A backlog of a single aggregate is published. */
+    single,
     /** What an event adds to a transaction. */
     capture,
     /** Nothing to do. */
@@ -21,6 +23,8 @@ enum Kind {
     latency,
     /** Which threads and statements a backlog keeps busy. */
     profile,
+    /** Several servers drain one backlog. */
+    relays,
     /** An application's transactions beside a backlog that leaves. */
     interference,
     /** Servers with an application that has the outbox, and without. */

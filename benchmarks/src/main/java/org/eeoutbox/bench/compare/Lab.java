@@ -169,6 +169,11 @@ final class Lab implements AutoCloseable {
                 name, Map.of(), false, Database.create(postgres, name).withOutbox(), other, broker);
     }
 
+    /** Another server on the database and topic of a contender, starting; the caller's to close. */
+    PayaraOutbox relayBeside(PayaraOutbox first, String name) {
+        return new PayaraOutbox(name, Map.of("bench.topic", first.topic()), false, first.database(), site, broker);
+    }
+
     /** A server that only stores events, ready. */
     PayaraOutbox storing() throws SQLException {
         Database database = Database.create(postgres, "storing").withOutbox();

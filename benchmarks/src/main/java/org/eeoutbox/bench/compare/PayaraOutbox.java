@@ -32,6 +32,7 @@ final class PayaraOutbox implements Writing {
     private static final long LOOK_NANOS = 50_000_000;
     private static final Pattern DEPLOYED = Pattern.compile("successfully deployed in ([\\d,]+) milliseconds");
     private static final int SHARDS = 8;
+    private static final int SMALLRYE_EVENTS_PER_AGGREGATE = 2_000;
     private static final int CONNECTIONS = 32;
 
     private final String name;
@@ -129,6 +130,20 @@ final class PayaraOutbox implements Writing {
     @Override
     public Database database() {
         return database;
+    }
+
+    @Override
+    public boolean mustKeepOrder() {
+        return true;
+    }
+
+    /** SmallRye's connector gets one event per aggregate at a time, so few aggregates are slow. */
+    @Override
+    public Work share(Work work) {
+        if (!"smallrye-kafka".equals(configuration.get(CONNECTOR))) {
+            return work;
+        }
+        return new Work(Math.min(work.events(), SMALLRYE_EVENTS_PER_AGGREGATE * work.aggregates()), work.aggregates());
     }
 
     @Override

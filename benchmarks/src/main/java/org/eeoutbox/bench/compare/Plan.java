@@ -9,7 +9,7 @@ import java.util.List;
  * @param warmUps how many backlogs each contender drains before anything counts, so that its JVM has compiled
  * @param rounds how often each contender has its turn
  * @param backlog events that are drained
- * @param hot events of few aggregates that are drained
+ * @param hot events of few aggregates, or of one, that are drained
  * @param large events of the backlog that is compared with the ordinary one
  * @param seconds of each measurement at a steady rate
  * @param idle seconds with nothing to do; in sixty, whatever is done once a minute counts too
@@ -57,7 +57,7 @@ record Plan(
                 3,
                 rounds,
                 200_000,
-                20_000,
+                100_000,
                 2_000_000,
                 10,
                 60,
@@ -78,7 +78,7 @@ record Plan(
                 3,
                 rounds,
                 50_000,
-                10_000,
+                40_000,
                 150_000,
                 6,
                 30,

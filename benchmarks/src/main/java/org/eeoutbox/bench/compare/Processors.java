@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -20,13 +21,13 @@ final class Processors {
     private static final int TIMES = 4;
     private static final long MILLIS_OF_TICK = 10;
 
-    private final long relay;
+    private final Set<Long> relays;
     private final long broker;
     private final Map<String, Duration> before;
 
     /** Counts from now on. */
-    Processors(long relay, long broker) {
-        this.relay = relay;
+    Processors(Set<Long> relays, long broker) {
+        this.relays = relays;
         this.broker = broker;
         before = used();
     }
@@ -38,7 +39,7 @@ final class Processors {
                 "database",
                 used(process -> isPostgres(process)
                         || process.parent().filter(Processors::isPostgres).isPresent()));
-        used.put("relay", used(process -> process.pid() == relay));
+        used.put("relay", used(process -> relays.contains(process.pid())));
         used.put("broker", used(process -> process.pid() == broker));
         return used;
     }

@@ -28,6 +28,7 @@ final class Report {
         {"drain_vs_hand", "backlog throughput vs hand-read"},
         {"drain_hot_vs_debezium", "backlog throughput with few aggregates vs Debezium"},
         {"drain_hot_vs_gruelbox", "backlog throughput with few aggregates vs gruelbox"},
+        {"drain_single_vs_debezium", "backlog throughput with one aggregate vs Debezium"},
         {"latency200_p50_ms", "p50 from commit to consumer at 200 events/s"},
         {"latency200_p99_ms", "p99 from commit to consumer at 200 events/s"},
         {"latency200_vs_gruelbox", "p50 vs gruelbox; lower is better"},

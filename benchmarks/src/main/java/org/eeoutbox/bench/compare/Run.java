@@ -67,6 +67,8 @@ final class Run {
         switch (kind) {
             case drain -> drain();
             case hot -> hot();
+            case single -> single();
+            case relays -> relays();
             case latency -> latency();
             case capture -> capture();
             case growth -> growth();
@@ -93,6 +95,20 @@ final class Run {
         Table table = backlog(Kind.hot, new Work(plan.hot(), HOT_AGGREGATES));
         report.headline("drain_hot_vs_debezium", table.ratio(OUTBOX, "debezium", Drain.RATE));
         report.headline("drain_hot_vs_gruelbox", table.ratio(OUTBOX, "gruelbox", Drain.RATE));
+    }
+
+    private void single() throws Exception {
+        Table table = backlog(Kind.single, new Work(plan.hot(), 1));
+        report.headline("drain_single_vs_debezium", table.ratio(OUTBOX, "debezium", Drain.RATE));
+    }
+
+    private void relays() throws Exception {
+        Optional<Map.Entry<PayaraOutbox, Topic>> outbox = lab.outbox(OUTBOX);
+        if (outbox.isPresent()) {
+            Work work = new Work(plan.backlog(), AGGREGATES);
+            Table table = report.table("relays", "Relays on one database, draining " + work, "servers");
+            new Relays(lab, outbox.get().getKey(), outbox.get().getValue(), failures).measure(table, work, plan.rounds());
+        }
     }
 
     private Table backlog(Kind kind, Work work) throws Exception {

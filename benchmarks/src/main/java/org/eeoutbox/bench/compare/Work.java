@@ -22,6 +22,6 @@ record Work(int events, int aggregates) {
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%,d events of %,d aggregates", events, aggregates);
+        return aggregates == 1 ? size() + " events of one aggregate" : String.format(Locale.ROOT, "%,d events of %,d aggregates", events, aggregates);
     }
 }
