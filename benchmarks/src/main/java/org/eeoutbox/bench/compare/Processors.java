@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,6 +15,9 @@ import java.util.stream.IntStream;
 final class Processors {
 
     private static final String COLUMN = "%s, µs/event";
+
+    /** The columns that a relay's design determines; the broker gets the same events from every contender. */
+    static final List<String> DATABASE_AND_RELAY = List.of(COLUMN.formatted("database"), COLUMN.formatted("relay"));
 
     /** Where proc(5) has utime, stime, cutime and cstime, counted from the field behind the name. */
     private static final int FIRST_TIME = 11;

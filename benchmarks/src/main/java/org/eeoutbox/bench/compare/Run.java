@@ -89,6 +89,7 @@ final class Run {
             report.headline("drain_throughput_vs_debezium", table.ratio(THROUGHPUT, "debezium", Drain.RATE));
         }
         report.headline("drain_vs_hand", table.ratio(OUTBOX, "hand-read", Drain.RATE));
+        report.headline("drain_cpu_vs_hand", table.ratioOfSums(OUTBOX, "hand-read", Processors.DATABASE_AND_RELAY));
     }
 
     private void hot() throws Exception {
@@ -226,6 +227,7 @@ final class Run {
     private void deployment() throws Exception {
         Table table = report.table("deployment", "Deployment on Payara Micro", "application");
         new Deployment(lab).measure(table, plan.rounds());
+        report.headline("deployment_ratio", table.ratio(Deployment.WITH, Deployment.WITHOUT, Deployment.SECONDS));
     }
 
     private void overload() throws Exception {

@@ -68,11 +68,23 @@ final class Table {
 
     /** The median of what the first row has of the second in each round; empty if either is missing. */
     OptionalDouble ratio(String row, String base, String column) {
-        List<Double> own = cell(row, column);
-        List<Double> other = cell(base, column);
+        return ratioOfSums(row, base, List.of(column));
+    }
+
+    /** Like {@link #ratio}, for the sums of several columns. */
+    OptionalDouble ratioOfSums(String row, String base, List<String> summed) {
+        List<Double> own = sums(row, summed);
+        List<Double> other = sums(base, summed);
         return median(IntStream.range(0, Math.min(own.size(), other.size()))
                 .mapToObj(round -> own.get(round) / other.get(round))
                 .toList());
+    }
+
+    private List<Double> sums(String row, List<String> summed) {
+        int rounds = summed.stream().mapToInt(column -> cell(row, column).size()).min().orElse(0);
+        return IntStream.range(0, rounds)
+                .mapToObj(round -> summed.stream().mapToDouble(column -> cell(row, column).get(round)).sum())
+                .toList();
     }
 
     private List<Double> cell(String row, String column) {

@@ -20,6 +20,21 @@ class RecordedTest {
     }
 
     @Test
+    void cpuPerEventAndDeploymentTimeMayFallButNotRise() {
+        before.headline("drain_cpu_vs_hand", 3.0);
+        before.headline("deployment_ratio", 2.0);
+        Report report = new Report();
+        report.headline("drain_cpu_vs_hand", 1.0);
+        report.headline("deployment_ratio", 1.0);
+        assertThat(recorded.complaints(report, true)).isEmpty();
+
+        report.headline("drain_cpu_vs_hand", 4.1);
+        report.headline("deployment_ratio", 2.7);
+        assertThat(recorded.complaints(report, true))
+                .containsExactly("drain_cpu_vs_hand was 3.00 and is 4.10", "deployment_ratio was 2.00 and is 2.70");
+    }
+
+    @Test
     void namesWhatHasBecomeMuchWorse() {
         Report report = new Report();
         report.headline("drain_vs_hand", 0.29);

@@ -2,11 +2,28 @@ package org.eeoutbox.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
 
     private final Table table = new Table("How fast", "contender");
+
+    @Test
+    void pairsSumsOfColumnsByRound() {
+        Table cpu = new Table("CPU", "contender");
+        // The second round ran on a machine half as fast, and the third lacks a figure.
+        for (int slowdown = 1; slowdown <= 2; slowdown++) {
+            cpu.add("outbox", "database", 16 * slowdown);
+            cpu.add("outbox", "relay", 8 * slowdown);
+            cpu.add("hand-read", "database", 3 * slowdown);
+            cpu.add("hand-read", "relay", 5 * slowdown);
+        }
+        cpu.add("outbox", "database", 1_000);
+
+        assertThat(cpu.ratioOfSums("outbox", "hand-read", List.of("database", "relay"))).hasValue(3);
+        assertThat(cpu.ratioOfSums("outbox", "debezium", List.of("database", "relay"))).isEmpty();
+    }
 
     @Test
     void comparesWhatWasMeasuredInTheSameRound() {
