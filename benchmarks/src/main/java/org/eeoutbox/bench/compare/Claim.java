@@ -12,8 +12,9 @@ final class Claim {
     static final String MEAN = "mean, ms";
 
     private static final int PER_SECOND = 200;
-    private static final int WARM_UP_SECONDS = 5;
-    private static final int HISTORY_SECONDS = 20;
+    private static final int WARM_UP_SECONDS = 2;
+    private static final int HISTORY_SECONDS = 8;
+    private static final int FRESH_SECONDS = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final PayaraOutbox outbox;
@@ -31,7 +32,7 @@ final class Claim {
         int seconds = plan.looking();
         outbox.lay(new Work(0, 1));
         outbox.go();
-        measure(table, FRESH, seconds);
+        measure(table, FRESH, Math.min(seconds, FRESH_SECONDS));
         String burdened = String.format(
                 "%,d rows of history, and an old snapshot under which %,d events have left",
                 plan.history(), plan.settled());
@@ -60,6 +61,7 @@ final class Claim {
             topic.recordsPerSecond(plan.settled(), PATIENCE);
             measure(table, burdened, seconds);
         }
+        outbox.cleanUp();
         return burdened;
     }
 
@@ -67,7 +69,7 @@ final class Claim {
         outbox.database()
                 .execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
                         + " schema_version, sequence, content_type, payload, occurred_at, published_at)"
-                        + " SELECT 'outbox', i % 8, i, gen_random_uuid(), 'order', 'a', 'order.placed', 1, i,"
+                        + " SELECT 'outbox', i % 8, i, CAST(lpad(to_hex(i), 32, '0') AS uuid), 'order', 'a', 'order.placed', 1, i,"
                         + " 'application/json', convert_to(repeat('x', 100), 'UTF8'), now(), now()"
                         + " FROM generate_series(" + (from + 1) + ", " + to + ") i");
     }

@@ -48,6 +48,16 @@ interface Contender extends AutoCloseable {
     /** Called when everything has arrived. */
     void halt() throws SQLException;
 
+    /** Called after {@link #halt}, so that no vacuum falls into the next contender's measurement. */
+    default void cleanUp() throws SQLException {
+        database().settle();
+    }
+
+    /** How many backlogs warm it up where others get so many. */
+    default int warmUps(int usual) {
+        return usual;
+    }
+
     @Override
     void close();
 }

@@ -41,6 +41,28 @@ final class Drain {
         }
     }
 
+    /** Drains backlogs without measuring them or checking their order. */
+    void warmUp(Work work, int backlogs) throws InterruptedException {
+        for (Contender contender : contenders.keySet()) {
+            for (int i = 0; i < contender.warmUps(backlogs); i++) {
+                failures.alone(contender.name(), () -> warmUp(contender, contender.share(work)));
+            }
+        }
+    }
+
+    private void warmUp(Contender contender, Work work) throws SQLException {
+        Topic topic = contenders.get(contender);
+        contender.lay(work);
+        topic.begin();
+        contender.go();
+        try {
+            topic.recordsPerSecond(work.events(), PATIENCE);
+        } finally {
+            contender.halt();
+            contender.cleanUp();
+        }
+    }
+
     private void drain(Table table, Contender contender, Work work) throws SQLException {
         Topic topic = contenders.get(contender);
         contender.lay(work);
@@ -61,8 +83,7 @@ final class Drain {
             System.err.printf(Locale.ROOT, "  %s: %,.0f/s%n", contender.name(), rate);
         } finally {
             contender.halt();
-            // Or its vacuum and its checkpoint would fall into the time of the next one.
-            contender.database().settle();
+            contender.cleanUp();
         }
     }
 }

@@ -107,6 +107,17 @@ final class HandWritten implements Contender {
         }
     }
 
+    @Override
+    public void cleanUp() throws SQLException {
+        database.execute("TRUNCATE outbox_event");
+    }
+
+    /** Its loop is small, and both variants run it in one JVM. */
+    @Override
+    public int warmUps(int usual) {
+        return Math.max(1, usual - 1);
+    }
+
     private void work() {
         try (PreparedStatement lock = connection.prepareStatement(
                         "SELECT set_config('synchronous_commit', 'off', true) FROM outbox_shard"

@@ -14,7 +14,8 @@ final class Interference {
     static final String SPEED = "transactions/s, ratio to none";
     static final String P99 = "slowest 1 %, ratio to none";
 
-    private static final Duration TIME = Duration.ofSeconds(3);
+    private static final Duration TIME = Duration.ofSeconds(2);
+    private static final Duration WARM_UP = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Map<Contender, Topic> contenders;
@@ -30,7 +31,7 @@ final class Interference {
         Map<Contender, Business> applications = new LinkedHashMap<>();
         for (Contender contender : contenders.keySet()) {
             Business business = new Business(contender.database().source());
-            business.run(TIME);
+            business.run(WARM_UP);
             applications.put(contender, business);
         }
         List<Contender> order = new ArrayList<>(applications.keySet());
@@ -56,9 +57,13 @@ final class Interference {
             table.add(contender.name(), Drain.RATE, window.perSecond());
             table.add(contender.name(), SPEED, beside.perSecond() / alone.perSecond());
             table.add(contender.name(), P99, beside.slowMillis() / alone.slowMillis());
-            topic.recordsPerSecond(share.events(), PATIENCE);
+            // Only EE Outbox can be stopped in the middle of a backlog.
+            if (!(contender instanceof PayaraOutbox)) {
+                topic.recordsPerSecond(share.events(), PATIENCE);
+            }
         } finally {
             contender.halt();
+            contender.cleanUp();
         }
     }
 }

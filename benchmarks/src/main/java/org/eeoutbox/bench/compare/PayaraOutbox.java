@@ -188,6 +188,11 @@ final class PayaraOutbox implements Writing {
     }
 
     @Override
+    public void cleanUp() throws SQLException {
+        clear();
+    }
+
+    @Override
     public String write(int first, Traffic.Phase phase) {
         return get(phase.request(first));
     }

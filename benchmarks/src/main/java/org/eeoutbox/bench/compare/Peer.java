@@ -122,6 +122,12 @@ final class Peer implements Writing {
         return setup.part() == 1 ? work : new Work(Math.max(1_000, work.events() / setup.part()), work.aggregates());
     }
 
+    /** A small share gives the JVM less to compile from. */
+    @Override
+    public int warmUps(int usual) {
+        return setup.part() == 1 ? usual : Math.max(3, usual);
+    }
+
     @Override
     public void lay(Work work) throws SQLException {
         Web.get(address.resolve("lay?events=" + work.events() + "&aggregates=" + work.aggregates()));

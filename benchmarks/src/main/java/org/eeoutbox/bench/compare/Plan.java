@@ -52,23 +52,24 @@ record Plan(
      */
     record Stress(int steps, int stepSeconds, int seconds, int after) {}
 
+    /** Ends within 40 minutes on two cores. */
     static Plan full(int rounds) {
         return new Plan(
-                3,
+                2,
                 rounds,
                 200_000,
                 100_000,
                 2_000_000,
-                10,
+                5,
                 60,
-                130,
+                60,
                 1_000_000,
-                List.of(10_000, 100_000, 1_000_000, 5_000_000),
+                List.of(100_000, 5_000_000),
                 5_000_000,
-                new Traffic.Phase(200, 150, 1),
-                20,
+                new Traffic.Phase(300, 70, 1),
+                10,
                 List.of(200, 1_000),
-                new Stress(7, 5, 60, 30),
+                new Stress(7, 3, 20, 12),
                 Duration.ofHours(3));
     }
 

@@ -61,6 +61,7 @@ final class Profile {
             }
         }
         table.add("others", outbox.name(), others);
+        outbox.cleanUp();
     }
 
     private Map<String, Duration> threads() throws IOException {

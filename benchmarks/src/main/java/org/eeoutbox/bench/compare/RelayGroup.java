@@ -69,6 +69,11 @@ final class RelayGroup implements Contender {
     }
 
     @Override
+    public void cleanUp() throws SQLException {
+        first.cleanUp();
+    }
+
+    @Override
     public void close() {
         // Their owner stops the servers.
     }

@@ -32,7 +32,7 @@ final class Relays {
             }
             servers.forEach(PayaraOutbox::awaitReady);
             // Each server gets only its part of a backlog.
-            drain(servers).measure(new Table("", ""), new Work(2 * work.events(), work.aggregates()), 2);
+            drain(servers).warmUp(new Work(2 * work.events(), work.aggregates()), 2);
             for (int count = MAX_SERVERS; count >= 1; count /= 2) {
                 shrink(servers, count);
                 drain(servers).measure(table, work, rounds);

@@ -7,16 +7,19 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Takes the measurements one after the other and fills the report. */
 final class Run {
 
     private static final String OUTBOX = "outbox";
     private static final String THROUGHPUT = "outbox-throughput";
+    private static final Set<String> BACKLOGS_ONLY = Set.of(THROUGHPUT, "outbox-smallrye");
     private static final String CONTENDER = "contender";
     private static final String IN_SERVER = "outbox, load in the server";
     private static final Duration LOAD_WARM_UP = Duration.ofSeconds(25);
     private static final int AGGREGATES = 1_000;
+    private static final int EXTERNAL_LOAD_BACKLOG = 150_000;
     private static final int HOT_AGGREGATES = 20;
 
     private final Lab lab;
@@ -49,7 +52,14 @@ final class Run {
     /** Lets the JVMs compile what the measurements need. */
     void warmUp() throws InterruptedException {
         say("Warming up");
-        drain.measure(new Table("", ""), new Work(plan.backlog(), AGGREGATES), plan.warmUps());
+        long start = System.nanoTime();
+        drain.warmUp(new Work(plan.backlog(), AGGREGATES), plan.warmUps());
+        printElapsed("Warm-up", start);
+    }
+
+    private void printElapsed(String what, long start) {
+        long now = System.nanoTime();
+        System.err.printf(Locale.ROOT, "%s took %.0f s; %.1f min in total%n", what, (now - start) / 1e9, (now - begin) / 60e9);
     }
 
     /** Takes one measurement. If it fails, others may still be taken. */
@@ -59,8 +69,10 @@ final class Run {
             return;
         }
         say("Measuring " + kind);
+        long start = System.nanoTime();
         failures.alone(kind.name(), () -> take(kind));
         System.out.print(report.news());
+        printElapsed(kind.name(), start);
     }
 
     private void take(Kind kind) throws Exception {
@@ -118,11 +130,11 @@ final class Run {
         return table;
     }
 
-    /** Those whose applications write, and that are not set up for backlogs alone. */
+    /** Those whose applications write, and that are not there for backlogs alone. */
     private Map<Writing, Topic> steady() {
         Map<Writing, Topic> steady = new LinkedHashMap<>();
         lab.contenders().forEach((contender, topic) -> {
-            if (contender instanceof Writing writing && !contender.name().equals(THROUGHPUT)) {
+            if (contender instanceof Writing writing && !BACKLOGS_ONLY.contains(contender.name())) {
                 steady.put(writing, topic);
             }
         });
@@ -215,7 +227,7 @@ final class Run {
         report.headline("interference_speed", table.median(IN_SERVER, Interference.SPEED));
         report.headline("interference_p99", table.median(IN_SERVER, Interference.P99));
         new Interference(lab.contenders(), failures)
-                .measure(table, new Work(2 * plan.backlog(), AGGREGATES), plan.rounds());
+                .measure(table, new Work(EXTERNAL_LOAD_BACKLOG, AGGREGATES), plan.rounds());
     }
 
     private void interference(Table table, String row, PayaraOutbox server, Topic topic) throws Exception {
