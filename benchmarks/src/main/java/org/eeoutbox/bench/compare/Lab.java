@@ -169,6 +169,16 @@ final class Lab implements AutoCloseable {
                 name, Map.of(), false, Database.create(postgres, name).withOutbox(), other, broker);
     }
 
+    /** A server with other settings and its own database, starting; the caller's to close. */
+    PayaraOutbox configured(String name, Map<String, String> configuration) throws SQLException {
+        return new PayaraOutbox(name, configuration, false, Database.create(postgres, name).withOutbox(), site, broker);
+    }
+
+    /** Creates the topic of such a server; the caller's to close. */
+    Topic topic(Contender contender) {
+        return new Topic(broker, contender.topic());
+    }
+
     /** Another server on the database and topic of a contender, starting; the caller's to close. */
     PayaraOutbox relayBeside(PayaraOutbox first, String name) {
         return new PayaraOutbox(name, Map.of("bench.topic", first.topic()), false, first.database(), site, broker);

@@ -17,6 +17,7 @@ final class Run {
     private static final Set<String> BACKLOGS_ONLY = Set.of(THROUGHPUT, "outbox-smallrye");
     private static final String CONTENDER = "contender";
     private static final String IN_SERVER = "outbox, load in the server";
+    private static final String UNTHROTTLED = IN_SERVER + ", throttle off";
     private static final Duration LOAD_WARM_UP = Duration.ofSeconds(25);
     private static final int AGGREGATES = 1_000;
     private static final int EXTERNAL_LOAD_BACKLOG = 150_000;
@@ -223,11 +224,22 @@ final class Run {
                             IN_SERVER,
                             outbox.get().getKey(),
                             outbox.get().getValue()));
+            failures.alone(UNTHROTTLED, () -> unthrottled(table));
         }
         report.headline("interference_speed", table.median(IN_SERVER, Interference.SPEED));
         report.headline("interference_p99", table.median(IN_SERVER, Interference.P99));
         new Interference(lab.contenders(), failures)
                 .measure(table, new Work(EXTERNAL_LOAD_BACKLOG, AGGREGATES), plan.rounds());
+    }
+
+    private void unthrottled(Table table) throws Exception {
+        try (PayaraOutbox server = lab.configured("unthrottled", Map.of("outbox.relay.throttle", "off"));
+                Topic topic = lab.topic(server)) {
+            server.awaitReady();
+            new Drain(Map.of(server, topic), lab.broker(), failures)
+                    .warmUp(new Work(plan.backlog(), AGGREGATES), plan.warmUps());
+            interference(table, UNTHROTTLED, server, topic);
+        }
     }
 
     private void interference(Table table, String row, PayaraOutbox server, Topic topic) throws Exception {
