@@ -24,7 +24,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.channel }} gets more events than it publishes."
+          summary: "{{ $labels.channel }} has a growing backlog: events are stored faster than they are published."
           runbook_url: "docs/operations/runbook.md#backlog"
       - alert: OutboxChannelIsDown
         expr: max by (channel) (outbox_breaker_open) > 0
@@ -51,7 +51,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.channel }}: {{ $labels.kind }} more than once a second."
+          summary: "{{ $labels.channel }}: more than one send per second fails with {{ $labels.kind }}."
           runbook_url: "docs/operations/runbook.md#outage"
       - alert: OutboxEventsRefused
         expr: sum by (reason) (increase(outbox_events_rejected_total[10m])) > 0

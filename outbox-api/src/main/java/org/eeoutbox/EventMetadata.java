@@ -106,6 +106,6 @@ public interface EventMetadata {
     private String required(String name) {
         return attribute(name)
                 .orElseThrow(() -> new OutboxMessageException("The message has no CloudEvents attribute '" + name
-                        + "'. Let its producer send it (on Kafka: ce_" + name + ")."));
+                        + "'. Its producer must send it (on Kafka: ce_" + name + ")."));
     }
 }

@@ -74,7 +74,7 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
         }
         if (!isStorable(id)) {
             throw new OutboxMessageException(
-                    "An event id contains the character U+0000 or half of a surrogate pair, which databases cannot store.");
+                    "An event id contains the character U+0000 or an unpaired surrogate, which databases cannot store.");
         }
         if (requireNonNull(idScope, "idScope").isPresent()
                 && !OF_UUID.matcher(id).matches()) {

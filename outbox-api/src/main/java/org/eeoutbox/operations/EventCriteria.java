@@ -127,7 +127,7 @@ public final class EventCriteria {
     public EventCriteria errorKind(String errorKind) {
         if (state != EventState.WAITING && state != EventState.QUARANTINED) {
             throw new OutboxOperationException("Events that are " + state.name().toLowerCase(java.util.Locale.ROOT)
-                    + " have no error; ask for waiting or quarantined ones.");
+                    + " have no error; select waiting or quarantined ones.");
         }
         Parts parts = parts();
         parts.errorKind = Texts.storable("error kind", errorKind, MAX_ERROR_KIND);

@@ -16,8 +16,8 @@ final class Texts {
                     + " characters; the limit is " + limit + ".");
         }
         if (value.indexOf('\0') >= 0 || !Utf8.canEncode(value)) {
-            throw new OutboxOperationException("The " + what + " of an operation contains U+0000 or half of a surrogate"
-                    + " pair, which databases refuse. Leave it out.");
+            throw new OutboxOperationException("The " + what + " of an operation contains U+0000 or an unpaired"
+                    + " surrogate, which databases cannot store. Remove it.");
         }
         return value;
     }

@@ -151,7 +151,8 @@ public final class AesGcmProtector implements PayloadProtector {
         int length = payload.length == 0 ? 0 : payload[0];
         int head = 1 + length + NONCE;
         if (length < 1 || payload.length < head + TAG_BITS / 8) {
-            throw new OutboxPayloadException("The payload was not protected by the outbox.");
+            throw new OutboxPayloadException(
+                    "The payload is not in the outbox's encrypted format. Check its content type.");
         }
         String name = new String(payload, 1, length, StandardCharsets.UTF_8);
         SecretKey key = keys.get(name);
@@ -164,7 +165,9 @@ public final class AesGcmProtector implements PayloadProtector {
                     .doFinal(payload, head, payload.length - head);
         } catch (GeneralSecurityException e) {
             throw new OutboxPayloadException(
-                    "The payload was changed, or protected with another key named '" + name + "'.", e);
+                    "Decryption failed: the payload was modified, or encrypted with a different key named '" + name
+                            + "'.",
+                    e);
         }
     }
 

@@ -63,7 +63,8 @@ final class Doctor {
                         () -> diagnostics.isGranted(sql, "SELECT", "outbox_event")
                                 ? new UnreadCheck(sql).run(overview.get())
                                 : List.of(Finding.skipped(
-                                        "This user may not read events.", "Run the doctor as an operator.")))));
+                                        "This user lacks the privilege to read events.",
+                                        "Run 'outboxctl doctor' as a user with the operator role.")))));
         return results;
     }
 
@@ -83,7 +84,7 @@ final class Doctor {
             }
             return List.of(Finding.warning(
                     "The check failed: " + e.getMessage(),
-                    "Fix the schema and privileges, or end what locks the tables, then run it again."));
+                    "Fix the schema and privileges, or end the session that locks the tables, then retry."));
         }
     }
 

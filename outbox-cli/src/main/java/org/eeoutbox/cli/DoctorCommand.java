@@ -42,7 +42,7 @@ final class DoctorCommand extends BaseCommand {
     @Option(
             names = "--older-than",
             paramLabel = "DURATION",
-            description = "Report transactions from this age. Default: 5m.")
+            description = "Report transactions open for at least this long. Default: 5m.")
     private String olderThan = "5m";
 
     @Override

@@ -23,7 +23,10 @@ final class SchemaPrintCommand extends BaseCommand {
     @Option(names = "--database", paramLabel = "PRODUCT", description = "postgresql, mariadb, mysql or h2.")
     private @Nullable String database;
 
-    @Option(names = "--url", paramLabel = "URL", description = "Take the product from this URL. Default: OUTBOX_URL.")
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "Infer the database type from this URL. Default: OUTBOX_URL.")
     private @Nullable String url;
 
     @Option(

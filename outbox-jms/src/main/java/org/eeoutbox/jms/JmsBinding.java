@@ -32,7 +32,7 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
     @Override
     public BoundChannel bind(ChannelAttributes channel) {
         channel.require("delivery-mode", "persistent", "a broker's restart would lose events", "persistent");
-        channel.require("ttl", "0", "events do not expire; let the broker expire what is not read", "0");
+        channel.require("ttl", "0", "events do not expire; configure message expiry on the broker", "0");
         JmsSettings settings = JmsSettings.of(channel);
         for (String other : List.of("queue", "topic", "address")) {
             if (channel.value(other)

@@ -116,7 +116,7 @@ class FaultsIT {
                 .during(
                         () -> {
                             first.change(following);
-                            await().atMost(PATIENCE).until(() -> first.health().contains("\"followed\""));
+                            await().atMost(PATIENCE).until(() -> first.health().contains("\"streaming\""));
                             second.kill();
                             awaitDeliveries(200);
                             second.change(polling);

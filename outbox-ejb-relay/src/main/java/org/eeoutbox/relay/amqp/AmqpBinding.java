@@ -41,7 +41,7 @@ public final class AmqpBinding implements BrokerBinding {
 
     @Override
     public BoundChannel bind(ChannelAttributes channel) {
-        channel.require("ttl", "0", "events do not expire; let the broker expire what is not read", "0");
+        channel.require("ttl", "0", "events do not expire; configure message expiry on the broker", "0");
         if (channel.value("cloud-events-type").isPresent()) {
             channel.require("cloud-events", "true", "the relay writes an event's attributes itself", "false");
         }

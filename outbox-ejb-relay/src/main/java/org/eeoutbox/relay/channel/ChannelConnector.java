@@ -106,7 +106,7 @@ final class ChannelConnector {
     }
 
     private Instance.Handle<Object> handle() {
-        return find().orElseThrow(() -> new IllegalStateException("The connector is no bean of type " + SPI));
+        return find().orElseThrow(() -> new IllegalStateException("The connector is not a bean of type " + SPI));
     }
 
     /** SmallRye also finds its connectors by what follows "smallrye-" in their names. */

@@ -133,8 +133,8 @@ final class ChannelReader {
                 return;
             }
         }
-        throw new OutboxConfigurationException("'" + key + "' is set by an environment variable only, by which Reactive"
-                + " Messaging does not find the channel on this server. Write that key into"
+        throw new OutboxConfigurationException("'" + key + "' is set only by an environment variable, so Reactive"
+                + " Messaging does not discover the channel on this server. Write that key into"
                 + " META-INF/microprofile-config.properties; variables may set everything else, and override it.");
     }
 }

@@ -35,7 +35,7 @@ record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bea
             }
         }
         throw consumer.problem(
-                "is no business method of its EJB. Make it public, and add it to the local interface if there is one");
+                "is not a business method of its EJB. Make it public, and add it to the local interface if there is one");
     }
 
     /** Returns when the consumer has finished. A dependent bean lives for this one call. */

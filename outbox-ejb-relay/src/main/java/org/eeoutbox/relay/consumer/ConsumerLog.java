@@ -31,7 +31,9 @@ public enum ConsumerLog {
             Level.WARNING,
             "Skipped event %s on the local channel '%s', so nobody receives it: no consumer takes its type, '%s'. Add one, or set 'outbox.consumer.%2$s.unknown-types' to 'fail' to keep such events."),
     UNUSED_KEY(
-            330, Level.WARNING, "The key '%s' has no effect, since its channel has no typed consumer. These have: %s.");
+            330,
+            Level.WARNING,
+            "The key '%s' has no effect, since its channel has no typed consumer. Channels with typed consumers: %s.");
 
     private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
     private static final int MAX_TEXT = 500;

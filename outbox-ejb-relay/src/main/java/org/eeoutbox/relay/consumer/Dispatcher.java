@@ -189,8 +189,8 @@ public final class Dispatcher {
     private List<ConsumerBean> consumersOf(String channel) {
         List<ConsumerBean> found = consumers.get(channel);
         if (found == null) {
-            throw new OutboxConfigurationException(
-                    "The channel '" + channel + "' has no typed consumer; these have: " + consumers.keySet() + ".");
+            throw new OutboxConfigurationException("The channel '" + channel
+                    + "' has no typed consumer. Channels with typed consumers: " + consumers.keySet() + ".");
         }
         return found;
     }

@@ -56,7 +56,7 @@ final class PayloadDecoder {
             }
             throw new OutboxPayloadException(
                     "The connector delivered a " + payload.getClass().getName() + ", and the consumer takes "
-                            + type.getTypeName() + ". Let the channel deliver bytes.");
+                            + type.getTypeName() + ". Configure the channel to deliver bytes.");
         }
         byte[] bytes = upcast(decrypt(received, event.metadata()), event.metadata(), version);
         if (type.equals(byte[].class)) {

@@ -42,7 +42,7 @@ final class Pulse implements RelayListener {
         return Verdict.of(
                 up,
                 "heartbeat",
-                up ? "beats" : "silent for " + Duration.ofNanos(silence).toSeconds() + " s");
+                up ? "running" : "stalled for " + Duration.ofNanos(silence).toSeconds() + " s");
     }
 
     Verdict ready() {

@@ -121,19 +121,23 @@ public final class KafkaBinding implements BrokerBinding {
 
     private static void checkProducer(ChannelAttributes channel) {
         channel.require("enable.idempotence", "true", "without it retries duplicate and reorder events", "true");
-        channel.require("waitForWriteCompletion", "true", "events count as published when the broker has them", "true");
+        channel.require(
+                "waitForWriteCompletion",
+                "true",
+                "otherwise events count as published before the broker's ack",
+                "true");
         channel.require("partitioner.ignore.keys", "false", ONE_PARTITION, "false");
         boolean ignoresKeys =
                 channel.value("partitioner.class").orElse("").matches(".*[.](RoundRobin|UniformSticky)Partitioner");
-        channel.check("partitioner.class", !ignoresKeys, "one that goes by the key: " + ONE_PARTITION);
+        channel.check("partitioner.class", !ignoresKeys, "a key-based partitioner: " + ONE_PARTITION);
         channel.check(
                 "retries",
                 channel.number("retries").orElse(1L) > 0,
-                "above 0, or not set: 0 switches the producer's idempotence off");
+                "above 0, or not set: 0 disables the producer's idempotence");
         channel.check(
                 REQUESTS,
                 channel.number(REQUESTS).orElse(5L) <= 5,
-                "5 or less, or not set: more switches the producer's idempotence off");
+                "5 or less, or not set: more disables the producer's idempotence");
         channel.check(
                 "transactional.id",
                 channel.value("transactional.id").isEmpty(),

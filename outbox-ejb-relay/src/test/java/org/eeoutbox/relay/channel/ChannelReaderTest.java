@@ -162,7 +162,7 @@ class ChannelReaderTest {
         "retries, 0, above 0",
         "transactional.id, shop, must be unset",
         "partitioner.ignore.keys, true, must be false",
-        "partitioner.class, org.apache.kafka.clients.producer.RoundRobinPartitioner, by the key",
+        "partitioner.class, org.apache.kafka.clients.producer.RoundRobinPartitioner, a key-based partitioner",
         "max.in.flight.requests.per.connection, 6, 5 or less",
         "delivery.timeout.ms, soon, a whole number",
         "max-inflight-messages, lots, a whole number",
@@ -223,7 +223,7 @@ class ChannelReaderTest {
         assertThatThrownBy(() -> readWithoutDefaults(config))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContaining(
-                        "'mp.messaging.outgoing.orders.connector' is set by an environment variable only");
+                        "'mp.messaging.outgoing.orders.connector' is set only by an environment variable");
     }
 
     @Test

@@ -71,7 +71,7 @@ final class AggregateIdAccessor {
     /** Checks that the member can be read and is of a type that makes a key. */
     private static AggregateIdAccessor checked(Member member, String subject) {
         return new AggregateIdAccessor(TextMember.of(
-                member, subject, AggregateIdAccessor::isIdType, "Use a text, a UUID, an integer number or an enum."));
+                member, subject, AggregateIdAccessor::isIdType, "Use a String, a UUID, an integer or an enum."));
     }
 
     static boolean isIdType(Class<?> type) {

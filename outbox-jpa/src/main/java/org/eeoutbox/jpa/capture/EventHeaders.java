@@ -96,7 +96,7 @@ final class EventHeaders {
             // No cause: servers report the root cause, which does not name the class.
             throw new OutboxConfigurationException(subject + " is invalid: " + e.getMessage());
         }
-        String advice = "Use a text, a UUID, a number, a boolean, an enum or a type of java.time.";
+        String advice = "Use a String, a UUID, a number, a boolean, an enum or a type of java.time.";
         return new Header(
                 name, mark.extension(), property, TextMember.of(member, subject, EventHeaders::isText, advice));
     }

@@ -109,7 +109,7 @@ record EventType(
         try {
             type.about("id").build();
         } catch (OutboxMessageException e) {
-            throw new OutboxConfigurationException(origin + " is not acceptable: " + e.getMessage(), e);
+            throw new OutboxConfigurationException(origin + " is invalid: " + e.getMessage(), e);
         }
         return type;
     }

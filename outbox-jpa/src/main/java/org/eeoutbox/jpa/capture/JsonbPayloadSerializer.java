@@ -38,8 +38,8 @@ public final class JsonbPayloadSerializer implements PayloadSerializer {
     public byte[] serialize(Object event) {
         String json = jsonb.toJson(event);
         if (!Utf8.canEncode(json)) {
-            throw new OutboxPayloadException("A text in an event of class "
-                    + event.getClass().getName() + " contains half of a surrogate pair, which has no UTF-8 form.");
+            throw new OutboxPayloadException("A string in an event of class "
+                    + event.getClass().getName() + " contains an unpaired surrogate, which UTF-8 cannot encode.");
         }
         return json.getBytes(StandardCharsets.UTF_8);
     }

@@ -13,7 +13,7 @@ import org.eeoutbox.spi.PayloadSerializer;
 /** Lets sensitive events be serialised in protected form only. Safe for use by several threads. */
 final class Protection {
 
-    private static final String CURE = " is marked @Sensitive, and nothing protects it. Set '"
+    private static final String CURE = " is marked @Sensitive, but no encryption is configured. Set '"
             + AesGcmProtector.KEYS_KEY + "', or add a bean of type " + PayloadProtector.class.getName() + ".";
 
     private final PayloadSerializer serializer;

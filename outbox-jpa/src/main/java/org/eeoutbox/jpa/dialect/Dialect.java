@@ -58,8 +58,9 @@ public interface Dialect extends SchemaDialect, CaptureDialect, RelayDialect, In
         Release needed = minimum();
         int major = data.getDatabaseMajorVersion();
         if (major < needed.major() || (major == needed.major() && data.getDatabaseMinorVersion() < needed.minor())) {
-            throw new OutboxConfigurationException("The outbox needs " + needed + " or later; the data source leads to "
-                    + data.getDatabaseProductName() + " " + data.getDatabaseProductVersion() + ".");
+            throw new OutboxConfigurationException(
+                    "The outbox needs " + needed + " or later; the data source connects to "
+                            + data.getDatabaseProductName() + " " + data.getDatabaseProductVersion() + ".");
         }
     }
 }

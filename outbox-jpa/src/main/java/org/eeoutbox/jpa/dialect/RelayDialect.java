@@ -22,8 +22,8 @@ public interface RelayDialect {
     /** Checks the isolation level of the relay's pool, unless the dialect sets it for each transaction. */
     default void requireReadCommitted(Connection connection) throws SQLException {
         if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_COMMITTED) {
-            throw new OutboxConfigurationException("The relay's connections have another isolation level than READ"
-                    + " COMMITTED. Set that of the pool, or give the relay a pool of its own"
+            throw new OutboxConfigurationException("The relay's connections do not run at READ COMMITTED. Change"
+                    + " the pool's isolation level, or give the relay its own pool"
                     + " (outbox.relay.datasource).");
         }
     }

@@ -70,14 +70,14 @@ final class Deliveries implements InboxCounts {
     private static String describe(ReceivedEvent event, String consumer, Arrival arrival) {
         String what =
                 switch (arrival) {
-                    case GAP -> "arrived before its predecessor, number " + previous(event);
+                    case GAP -> "arrived before its predecessor, sequence " + previous(event);
                     case INVERSION -> "arrived after its successors were processed";
                     case REPEAT -> "is a duplicate and is skipped";
                     case LATE_DUPLICATE -> "is a late duplicate and is skipped";
                     case UNORDERED_DUPLICATE, IN_ORDER -> "has been processed before and is skipped";
                 };
         String number = event.position()
-                .map(position -> ", number " + position.sequence() + " of " + aggregate(position) + ",")
+                .map(position -> ", sequence " + position.sequence() + " of " + aggregate(position) + ",")
                 .orElse("");
         return "Event " + event.id() + number + " " + what + " (consumer '" + consumer + "').";
     }

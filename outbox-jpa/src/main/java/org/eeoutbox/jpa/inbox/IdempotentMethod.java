@@ -67,7 +67,7 @@ final class IdempotentMethod {
         Idempotent marker = Optional.ofNullable(method.getAnnotation(Idempotent.class))
                 .orElseGet(() -> method.getDeclaringClass().getAnnotation(Idempotent.class));
         if (marker == null) {
-            throw problem(method, "is intercepted for @Idempotent without having it. Put it on the method itself");
+            throw problem(method, "is intercepted as @Idempotent but lacks the annotation. Annotate the method itself");
         }
         checkInterception(method);
         checkConsumer(method, marker.value());
@@ -110,7 +110,7 @@ final class IdempotentMethod {
         }
         throw problem(
                 method,
-                "has no parameter from which the event's id can be got. Add one: EventMetadata, a Message, a Kafka ConsumerRecord, the"
+                "has no parameter that provides the event's id. Add one: EventMetadata, a Message, a Kafka ConsumerRecord, the"
                         + " metadata of the connector, or the id itself as a String or UUID marked with @EventId");
     }
 
@@ -126,7 +126,7 @@ final class IdempotentMethod {
     private void checkReturnType() {
         Class<?> type = method.getReturnType();
         if (takesMessage() && !method.getParameterTypes()[carrier].isInterface()) {
-            throw problem(method, "takes a message by its class. Take a Message");
+            throw problem(method, "takes a class that implements Message. Declare the parameter as Message");
         }
         boolean fits = takesMessage()
                 ? type == CompletionStage.class
@@ -275,6 +275,6 @@ final class IdempotentMethod {
     static OutboxMessageException withoutId(Method method) {
         return new OutboxMessageException("An event without an id was delivered to "
                 + method.getDeclaringClass().getName() + "." + method.getName()
-                + ", so duplicates cannot be detected. Let its producer send CloudEvents attributes (ce_id).");
+                + ", so duplicates cannot be detected. Its producer must send CloudEvents attributes (ce_id).");
     }
 }

@@ -37,7 +37,7 @@ final class RetentionAdvice {
 
     private static String sentence(Duration inbox, String key, String what) {
         return INBOX + " is " + inbox + ", shorter than " + key + ": " + what
-                + " that the inbox does not remember any more, and its effect happens twice. Make " + INBOX
+                + " after its id has expired from the inbox, so it is processed twice. Make " + INBOX
                 + " the longer one.";
     }
 }

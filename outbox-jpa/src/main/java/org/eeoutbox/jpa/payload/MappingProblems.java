@@ -41,7 +41,7 @@ final class MappingProblems {
             }
             if (property.has(AggregateId.class) && property.has(Sensitive.class)) {
                 problems.add(type.getName() + "." + property.name + " is @Sensitive, but as the aggregate id it is"
-                        + " published in clear text. Use an id that is no secret.");
+                        + " published in clear text. Use an id that is not sensitive.");
             }
             if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
                 if (property.field != null && property.isVisible()) {

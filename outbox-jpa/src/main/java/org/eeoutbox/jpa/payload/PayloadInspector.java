@@ -63,7 +63,7 @@ public final class PayloadInspector {
 
     private void report(Collection<String> problems, Function<String, OutboxException> refusal) {
         if (strict && !problems.isEmpty()) {
-            throw refusal.apply(String.join(" ", problems) + " Refused because " + STRICT_KEY + " is true.");
+            throw refusal.apply(String.join(" ", problems) + " Rejected because " + STRICT_KEY + " is true.");
         }
         for (String problem : problems) {
             if (logged.add(problem)) {

@@ -30,8 +30,8 @@ public final class History {
         ShardId shard = new ShardId(row.getString("channel"), row.getInt("shard"));
         EventTable.Row read = EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
         if (read.fault().filter(RowFault::newer).isPresent()) {
-            throw new OutboxStoreException("Published events of a newer release wait for one of its servers to archive"
-                    + " them; this one does not understand them.");
+            throw new OutboxStoreException("Some published events have the format of a newer release, so only a node"
+                    + " of that release can archive them. Upgrade this node.");
         }
         return new Published(read.event(), dialect.instant(row, row.findColumn("published_at")));
     }

@@ -76,7 +76,7 @@ final class ShardNumbers {
             if (highest >= shards) {
                 return Optional.of("The channel '" + channel + "' has events in shard " + highest
                         + ", and outbox.shards is " + shards + ", so no relay polls them. Set outbox.shards"
-                        + " to the number of the node that has stored them, on all nodes.");
+                        + " on all nodes to the value of the node that stored them.");
             }
         }
         return Optional.empty();

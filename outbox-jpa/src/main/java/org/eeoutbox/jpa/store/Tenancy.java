@@ -54,7 +54,7 @@ record Tenancy(String home, SqlContext relay, SqlContext capture, SqlContext inb
         if (others.containsValue(List.of())) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "OUTBOX-131 Among the schemas " + others.keySet() + " are outbox tables that no relay serves."
+                    "OUTBOX-131 Some of the schemas " + others.keySet() + " have outbox tables that no relay serves."
                             + " New events are stored in '" + home + "'; rows in those tables are neither published nor"
                             + " removed. See \"Schema per tenant\" in docs/databases.md.");
         }

@@ -137,7 +137,7 @@ class IdempotentMethodTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            payload  | has no parameter from which the event's id can be got
+            payload  | has no parameter that provides the event's id
             number   | has an @EventId of type long. Make it a String or a UUID
             blank    | has the consumer name ' '. Give it one
             text     | returns String, which has no value for a duplicate

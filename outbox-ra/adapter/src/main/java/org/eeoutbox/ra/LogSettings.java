@@ -110,7 +110,7 @@ record LogSettings(
         String key = "outbox.cdc.slot";
         String slot = name(source, key, preset);
         if (!slot.startsWith("outbox")) {
-            throw wrong(key, slot, "a name that begins with 'outbox', so that no other reader's slot is taken from it");
+            throw wrong(key, slot, "a name that begins with 'outbox', so that it cannot be another reader's slot");
         }
         return slot;
     }
@@ -190,7 +190,7 @@ record LogSettings(
     }
 
     private static InvalidPropertyException wrong(String key, String value, String rule) {
-        return new InvalidPropertyException("'" + key + "' is '" + value + "', but has to be " + rule + ".");
+        return new InvalidPropertyException("'" + key + "' is '" + value + "', but must be " + rule + ".");
     }
 
     private static Function<String, Optional<String>> source(ClassLoader application) {

@@ -86,7 +86,7 @@ final class ManualRelay {
         String channel = event.channel();
         Optional<Throwable> nack = Optional.empty();
         if (failed.contains(channel)) {
-            nack = Optional.of(new IOException("The test has failed the channel '" + channel + "'."));
+            nack = Optional.of(new IOException("The test has called failChannel for '" + channel + "'."));
         } else if (channels.isLocal(channel)) {
             nack = consumers.local(channel, Envelope.of(event, source));
         } else if (consumers.channels().contains(channel)) {

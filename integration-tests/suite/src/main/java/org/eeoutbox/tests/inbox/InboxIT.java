@@ -405,7 +405,7 @@ class InboxIT {
         billing.strict(event(aggregate, 1, 0));
         assertThatThrownBy(() -> billing.strict(event(aggregate, 3, 2)))
                 .isInstanceOf(OutboxOrderException.class)
-                .hasMessageContaining("arrived before its predecessor, number 2");
+                .hasMessageContaining("arrived before its predecessor, sequence 2");
         billing.strict(event(aggregate, 2, 1));
         billing.strict(event(aggregate, 3, 2));
         billing.strict(event(aggregate, 1, 0));

@@ -59,10 +59,10 @@ public class LogListener implements OutboxMessageListener {
 
     private static String text(LogState state) {
         return switch (state.phase()) {
-            case LIVE -> state.message().isEmpty() ? "followed" : "followed, but late: " + state.message();
-            case STANDBY -> "followed by another node";
-            case BROKEN -> "not followed: " + state.message();
-            case STOPPED -> "not followed any more";
+            case LIVE -> state.message().isEmpty() ? "streaming" : "streaming, but lagging: " + state.message();
+            case STANDBY -> "standby: another node is streaming";
+            case BROKEN -> "not streaming: " + state.message();
+            case STOPPED -> "stopped";
         };
     }
 }

@@ -122,12 +122,12 @@ class DeploymentErrorsIT {
     @CsvSource(delimiter = '|', textBlock = """
             classes    | Faults$WithoutId has no @AggregateId
             classes    | Faults$WithTwoIds has several @AggregateId: one, two
-            classes    | Faults$WithDouble is a double. Use a text
+            classes    | Faults$WithDouble is a double. Use a String
             classes    | 'com.acme.Nowhere'
             consumers  | FaultyConsumers.hidden is private, so the inbox would be bypassed
             consumers  | are both @Idempotent("one"): only one of them would process each event
             noid       | BodyOnlyConsumer.on gets no event id from smallrye-kafka on channel 'in'
-            sensitive  | Secret.iban is marked @Sensitive, and nothing protects it. Set 'outbox.payload.keys'
+            sensitive  | Secret.iban is marked @Sensitive, but no encryption is configured. Set 'outbox.payload.keys'
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
             tables     | The database lacks outbox_schema, outbox_event,
