@@ -94,6 +94,21 @@ abstract class ClaimContract {
     }
 
     @Test
+    public void aLargePayloadAmongSmallOnesIsReadWhole() {
+        List<String> payloads = List.of("a", "b".repeat(5000), "c");
+        for (int i = 0; i < payloads.size(); i++) {
+            put(SHARD, "a", i + 1, payloads.get(i));
+        }
+        OutboxStore store = store();
+        for (long bytes : new long[] {6_000, 6_000, 1_000_000, 1_000_000, 6_000}) {
+            try (Claim claim = store.claim(SHARD, new Limits(10, bytes, Duration.ofSeconds(30)))
+                    .orElseThrow()) {
+                assertThat(claim.events()).extracting(OutboxStoreContract::text).isEqualTo(payloads);
+            }
+        }
+    }
+
+    @Test
     public void aShardIsClaimedByOneAtATimeAndTheOthersStayFree() {
         put(SHARD, "a", 1, "x");
         put(new ShardId("orders", 4), "b", 1, "x");

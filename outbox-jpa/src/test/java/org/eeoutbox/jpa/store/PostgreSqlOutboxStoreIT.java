@@ -225,6 +225,9 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
         Dialect dialect = schema().dialect();
         ClaimReader reader = dialect.newClaimReader();
         String read = reader.query(ClaimReader.Source.EVENTS);
+        String readSmall = firstStatement(sql -> reader.events(
+                        sql, new ClaimReader.Lock(new ShardId("none", 0), 0, false), 100, 1_000_000, row -> null))
+                .replace("<= ?", "<= 10000");
         String settle = firstStatement(sql ->
                 dialect.moveToHistory(sql, "outbox_event", EventColumns.ALL, dialect.inShard(sql, SHARD, List.of())));
         try (Connection relay = dataSource().getConnection()) {
@@ -234,6 +237,9 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
             assertThat(plan(relay, read, 0L, 100, 1_000_000L))
                     .containsPattern("Index Cond: .*position")
                     .doesNotContain("Seq Scan", "Sort");
+            assertThat(plan(relay, readSmall, 0L, 100))
+                    .containsPattern("Index Cond: .*position")
+                    .doesNotContain("Seq Scan", "Sort", "WindowAgg");
             assertThat(plan(relay, reader.query(ClaimReader.Source.DUE), 100, 1_000_000L))
                     .containsPattern("Index Cond: .*available_at")
                     .doesNotContain("Seq Scan", "Sort");

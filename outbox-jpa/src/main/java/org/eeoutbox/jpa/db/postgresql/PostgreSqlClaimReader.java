@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +54,9 @@ final class PostgreSqlClaimReader extends ClaimReader {
             + " AND e.position >= COALESCE(b.position, 0)) OR " + BELOW + " OR " + HAS_DUE + ")";
 
     private final LowerBounds bounds = new LowerBounds(System::nanoTime);
+
+    /** The shards whose last claim had a payload too large for {@link SmallRows}. */
+    private final Set<ShardId> withLargeRows = ConcurrentHashMap.newKeySet();
 
     @Override
     public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
@@ -101,12 +105,29 @@ final class PostgreSqlClaimReader extends ClaimReader {
             throws SQLException {
         ShardId shard = lock.shard();
         LowerBounds.Bound bound = bounds.of(shard, lock.version());
-        List<T> found =
-                sql.list(mapper, query(Source.EVENTS), shard.channel(), shard.shard(), bound.from(), rows, bytes);
+        List<T> found = read(sql, shard, bound.from(), rows, bytes, mapper);
         long first = found.isEmpty() ? 0 : found.get(0).event().position();
         long last = found.isEmpty() ? 0 : found.get(found.size() - 1).event().position();
         bounds.read(bound, first, last);
         return new Page<>(found, found.size() == rows);
+    }
+
+    private <T extends Claimed> List<T> read(
+            Sql sql, ShardId shard, long from, int rows, long bytes, Sql.Mapper<T> mapper) throws SQLException {
+        long share = bytes / Math.max(1, rows);
+        if (share > 0 && !withLargeRows.contains(shard)) {
+            Optional<List<T>> small = SmallRows.read(sql, shard, from, rows, share, mapper);
+            if (small.isPresent()) {
+                return small.get();
+            }
+        }
+        List<T> found = sql.list(mapper, query(Source.EVENTS), shard.channel(), shard.shard(), from, rows, bytes);
+        if (found.stream().anyMatch(row -> row.event().message().payloadSize() > share)) {
+            withLargeRows.add(shard);
+        } else {
+            withLargeRows.remove(shard);
+        }
+        return found;
     }
 
     @Override
