@@ -1,10 +1,7 @@
 package org.eeoutbox.relay.kafka;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -31,7 +28,7 @@ final class KafkaChannel implements BoundChannel {
     private final Duration deliveryTimeout;
     private final Optional<ConnectorControl> control;
     private final BrokerClock clock = new BrokerClock(System::nanoTime);
-    private final Map<String, String> keys = new ConcurrentHashMap<>();
+    private final RepeatedHeaders encoded = new RepeatedHeaders();
 
     KafkaChannel(ChannelAttributes channel, DestinationTemplate topic, String servers) {
         this.topic = topic;
@@ -50,12 +47,11 @@ final class KafkaChannel implements BoundChannel {
         ProducerRecord<String, byte[]> kafkaRecord =
                 new ProducerRecord<>(destination(event), null, clock.timestamp(), message.aggregateId(), payload);
         Headers headers = kafkaRecord.headers();
-        cloudEvent.forEach(
-                event, (name, value) -> headers.add(keys.computeIfAbsent(name, bare -> "ce_" + bare), utf8(value)));
+        cloudEvent.forEach(event, (name, value) -> headers.add(encoded.attribute(name, value)));
         if (payload != null) {
-            headers.add("content-type", utf8(message.contentType()));
+            headers.add(encoded.contentType(message.contentType()));
         }
-        message.headers().forEach((name, value) -> headers.add(name, utf8(value)));
+        message.headers().forEach((name, value) -> headers.add(RepeatedHeaders.header(name, value)));
         return kafkaRecord;
     }
 
@@ -106,9 +102,5 @@ final class KafkaChannel implements BoundChannel {
     /** How long this version of Kafka's client waits for more: not at all before version 4, and 5 ms from there on. */
     static long defaultLingerMs() {
         return (Long) ProducerConfig.configDef().defaultValues().getOrDefault(ProducerConfig.LINGER_MS_CONFIG, 0L);
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -35,6 +35,10 @@ public final class RelayMetrics implements RelayListener {
 
     private record Series(Metric metric, List<String> values) {}
 
+    /** Resolved once per channel, because every event needs them. */
+    private record AckRecorders(LongConsumer published, LongConsumer sendTime, LongConsumer latency) {}
+
+    private final Map<String, AckRecorders> acks = new ConcurrentHashMap<>();
     private final Meter meter;
     private final LongSupplier clock;
     private final Map<Series, LongConsumer> recorders = new ConcurrentHashMap<>();
@@ -61,6 +65,13 @@ public final class RelayMetrics implements RelayListener {
 
     private LongConsumer recorder(Metric metric, String... values) {
         return recorders.computeIfAbsent(new Series(metric, List.of(values)), series -> meter.recorder(metric, values));
+    }
+
+    private AckRecorders ackRecorders(String channel) {
+        return new AckRecorders(
+                recorder(Metric.PUBLISHED, channel),
+                recorder(Metric.SEND_TIME, channel),
+                recorder(Metric.LATENCY, channel));
     }
 
     private static String word(Rejections.Reason reason) {
@@ -100,11 +111,12 @@ public final class RelayMetrics implements RelayListener {
 
     @Override
     public void acked(OutboxEvent event, long nanos) {
-        recorder(Metric.PUBLISHED, event.channel()).accept(1);
-        recorder(Metric.SEND_TIME, event.channel()).accept(nanos);
+        AckRecorders recorded = acks.computeIfAbsent(event.channel(), this::ackRecorders);
+        recorded.published().accept(1);
+        recorded.sendTime().accept(nanos);
         Long committed = commits.take(event.id());
         if (committed != null) {
-            recorder(Metric.LATENCY, event.channel()).accept(clock.getAsLong() - committed);
+            recorded.latency().accept(clock.getAsLong() - committed);
         }
     }
 
