@@ -265,11 +265,11 @@ public final class OutboxMessage {
         }
         if (value.indexOf('\0') >= 0) {
             throw new OutboxMessageException(
-                    "The " + what + " of an outbox event contains the character U+0000, which databases refuse.");
+                    "The " + what + " of an outbox event contains the character U+0000, which databases cannot store.");
         }
         if (!Utf8.canEncode(value)) {
             throw new OutboxMessageException(
-                    "The " + what + " of an outbox event contains half of a surrogate pair, which has no UTF-8 form.");
+                    "The " + what + " of an outbox event contains an unpaired surrogate, which UTF-8 cannot encode.");
         }
         return value;
     }
@@ -380,7 +380,7 @@ public final class OutboxMessage {
         public Builder json(String json) {
             if (!Utf8.canEncode(json)) {
                 throw new OutboxPayloadException(
-                        "The JSON text of an outbox event contains half of a surrogate pair, which has no UTF-8 form.");
+                        "The JSON text of an outbox event contains an unpaired surrogate, which UTF-8 cannot encode.");
             }
             this.contentType = "application/json";
             this.payload = json.getBytes(StandardCharsets.UTF_8);
@@ -406,7 +406,7 @@ public final class OutboxMessage {
             }
             if (value == null || !Utf8.canEncode(value)) {
                 throw new OutboxMessageException("The header '" + name + "' of an outbox event has "
-                        + (value == null ? "no value." : "a value with half of a surrogate pair."));
+                        + (value == null ? "no value." : "a value with an unpaired surrogate."));
             }
             headers.put(name, value);
             return this;

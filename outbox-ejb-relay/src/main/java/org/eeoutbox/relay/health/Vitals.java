@@ -151,7 +151,7 @@ public final class Vitals {
             }
             Optional<String> trouble = trouble(channel, standing);
             up &= trouble.isEmpty();
-            data.put(channel, trouble.orElse("ok"));
+            data.put(channel, trouble.orElse("works"));
         }
         return new Verdict(up || settings.report(), data);
     }

@@ -141,7 +141,7 @@ public class Capture implements Outbox {
         int status = registry.getTransactionStatus();
         if (status == Status.STATUS_MARKED_ROLLBACK) {
             throw new OutboxTransactionRequiredException("The event " + type + " was fired in a transaction that is"
-                    + " marked for rollback and cannot commit it. Fire it in one that can.");
+                    + " marked for rollback. Fire it in a transaction that can commit.");
         }
         if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_UNKNOWN) {
             throw new OutboxTransactionRequiredException("The event " + type + " was fired without a transaction."
