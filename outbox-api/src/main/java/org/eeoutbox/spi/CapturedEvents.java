@@ -1,6 +1,8 @@
 package org.eeoutbox.spi;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -23,6 +25,15 @@ public interface CapturedEvents {
      * @return complete once the transaction has committed; what is there before may still be rolled back
      */
     List<Captured> events();
+
+    /**
+     * How long the commit has taken, for the relay's throttle.
+     *
+     * @return the time since the transaction began to complete; empty before that, or if it is not measured
+     */
+    default Optional<Duration> commitTime() {
+        return Optional.empty();
+    }
 
     /**
      * One captured event.

@@ -74,6 +74,7 @@ public final class KnownKeys {
             "outbox.relay.retry.min-delay",
             "outbox.relay.send-timeout",
             "outbox.relay.stop-grace",
+            "outbox.relay.throttle",
             "outbox.relay.workers",
             "outbox.retention",
             "outbox.schema",

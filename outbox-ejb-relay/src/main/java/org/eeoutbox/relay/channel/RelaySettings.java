@@ -20,9 +20,15 @@ import org.eeoutbox.relay.health.HealthSettings;
  * @param stopGrace how long it waits for the broker's answers when it stops
  * @param source the CloudEvents source of all events; a URI reference, not empty
  * @param health how its health is judged
+ * @param throttle whether backlogs yield to the application's transactions
  */
 public record RelaySettings(
-        RelayConfig relay, Duration heartbeat, Duration stopGrace, String source, HealthSettings health) {
+        RelayConfig relay,
+        Duration heartbeat,
+        Duration stopGrace,
+        String source,
+        HealthSettings health,
+        boolean throttle) {
 
     static final String BATCH_SIZE_KEY = "outbox.relay.batch-size";
     static final String WORKERS_KEY = "outbox.relay.workers";
@@ -76,7 +82,8 @@ public record RelaySettings(
                 settings.duration(
                         "outbox.relay.stop-grace", Duration.ofSeconds(10), Duration.ZERO, Duration.ofMinutes(10)),
                 source(settings),
-                health(settings));
+                health(settings),
+                settings.flag("outbox.relay.throttle", true));
     }
 
     private static HealthSettings health(ConfigReader settings) {

@@ -5,9 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /** Finds out whether the relay's pool can supply a working connection. Thread-safe. */
-final class PoolProbe {
-
-    private static final long EXHAUSTED_NANOS = Duration.ofSeconds(1).toNanos();
+public final class PoolProbe {
 
     /** The limit while the previous query was stuck too. */
     private static final long STILL_EXHAUSTED_NANOS = Duration.ofMillis(50).toNanos();
@@ -15,11 +13,18 @@ final class PoolProbe {
     private final Runnable query;
     private final Executor thread;
     private final LongSupplier nanoClock;
+    private final long timeoutNanos;
     private volatile boolean running;
     private boolean stuck;
     private long deadline;
 
     PoolProbe(Runnable query, Executor thread, LongSupplier nanoClock) {
+        this(query, thread, nanoClock, Duration.ofSeconds(1));
+    }
+
+    /** The pool counts as exhausted once the query has run for the timeout. */
+    public PoolProbe(Runnable query, Executor thread, LongSupplier nanoClock, Duration timeout) {
+        this.timeoutNanos = timeout.toNanos();
         this.query = query;
         this.thread = thread;
         this.nanoClock = nanoClock;
@@ -36,14 +41,18 @@ final class PoolProbe {
     }
 
     /** Never blocks: one call starts the query in the background, and later ones see whether it is stuck. */
-    synchronized boolean isExhausted() {
+    public synchronized boolean isExhausted() {
         if (!running) {
             running = true;
-            deadline = nanoClock.getAsLong() + (stuck ? STILL_EXHAUSTED_NANOS : EXHAUSTED_NANOS);
-            thread.execute(() -> {
-                isAvailable();
-                running = false;
-            });
+            deadline = nanoClock.getAsLong() + (stuck ? STILL_EXHAUSTED_NANOS : timeoutNanos);
+            try {
+                thread.execute(() -> {
+                    isAvailable();
+                    running = false;
+                });
+            } catch (RuntimeException e) {
+                running = false; // A stopping server creates no threads.
+            }
         }
         stuck = running && nanoClock.getAsLong() - deadline >= 0;
         return stuck;

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import org.eeoutbox.relay.cdc.CommittedShards;
+import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.spi.CapturedEvents;
 
@@ -15,12 +16,23 @@ import org.eeoutbox.spi.CapturedEvents;
 class CommitSignal {
 
     private volatile Relay relay;
+    private volatile AdaptiveThrottle throttle;
 
     void connect(Relay newRelay) {
         relay = newRelay;
     }
 
+    void reportTo(AdaptiveThrottle newThrottle) {
+        throttle = newThrottle;
+    }
+
     void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) CapturedEvents captured) {
+        AdaptiveThrottle adapting = throttle;
+        if (adapting != null) {
+            captured.commitTime()
+                    .ifPresent(time ->
+                            adapting.committed(time.toNanos(), captured.events().size()));
+        }
         Relay connected = relay;
         if (connected != null) {
             connected.wake(captured.shards());

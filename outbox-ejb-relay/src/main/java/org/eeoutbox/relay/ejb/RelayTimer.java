@@ -28,6 +28,9 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.ConsumerRuntime;
+import org.eeoutbox.relay.delivery.PoolProbe;
+import org.eeoutbox.relay.engine.AdaptiveThrottle;
+import org.eeoutbox.relay.engine.Backpressure;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.spi.ExternalReader;
@@ -51,6 +54,7 @@ public class RelayTimer {
     private static final String READER = "outbox-reader";
     private static final long READER_MILLIS = 1_000;
     private static final long RETENTION_MILLIS = 60_000;
+    private static final Duration POOL_TIMEOUT = Duration.ofMillis(300);
 
     @Inject
     private ChannelExtension channels;
@@ -134,6 +138,12 @@ public class RelayTimer {
         stopGrace = settings.stopGrace();
         OutboxStore store = store();
         ManagedThreads managed = new ManagedThreads(threads, contexts);
+        AdaptiveThrottle throttle = new AdaptiveThrottle(System::nanoTime);
+        PoolProbe pool = new PoolProbe(
+                () -> store.pending(channels.channels()),
+                probe -> managed.newThread(probe).start(),
+                System::nanoTime,
+                POOL_TIMEOUT);
         relay = new Relay(
                 store,
                 channels.publisher(beans, store, managed),
@@ -144,7 +154,8 @@ public class RelayTimer {
                         System::nanoTime,
                         () -> ThreadLocalRandom.current().nextDouble(),
                         channels.classifier(beans),
-                        watch.over(channels, settings, threads)));
+                        watch.over(channels, settings, threads, throttle),
+                        new Backpressure(throttle, pool::isExhausted)));
         try {
             relay.start();
         } catch (RuntimeException e) {
@@ -153,6 +164,9 @@ public class RelayTimer {
             throw e;
         }
         commits.connect(relay);
+        if (settings.throttle()) {
+            commits.reportTo(throttle);
+        }
         RelayLog.STARTED.log(channels.channels(), settings.relay());
     }
 

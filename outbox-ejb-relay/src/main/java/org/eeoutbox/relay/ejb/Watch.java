@@ -22,6 +22,7 @@ import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.health.ChannelStates;
 import org.eeoutbox.relay.health.HealthExtension;
@@ -57,7 +58,7 @@ class Watch implements RelayStatus {
     private final LogView log = new LogView();
     private final Set<String> consumers = ConcurrentHashMap.newKeySet();
     private volatile Vitals vitals;
-    private volatile BacklogView backlog;
+    private volatile BacklogFeedback backlog;
     private volatile RelayMetrics metrics;
     private volatile Meter meter;
     private volatile RecentActivity activity;
@@ -74,12 +75,13 @@ class Watch implements RelayStatus {
     }
 
     /** The listeners of a relay that is about to start. */
-    List<RelayListener> over(ChannelExtension extension, RelaySettings settings, ThreadFactory threads) {
+    List<RelayListener> over(
+            ChannelExtension extension, RelaySettings settings, ThreadFactory threads, AdaptiveThrottle throttle) {
         Set<String> channels = extension.channels();
         ChannelStates states = new ChannelStates(channels, System::nanoTime);
         Instance<Backlog> tables = beans.select(Backlog.class);
         BacklogView view = tables.isResolvable() ? new BacklogView(tables.get(), channels, System::nanoTime) : null;
-        backlog = view;
+        backlog = view == null ? null : new BacklogFeedback(view, throttle, channels, states::isDead);
         Vitals.Surroundings surroundings = new Vitals.Surroundings(
                 System::nanoTime, threads, channel -> extension.bound(channel).probe(), settings.heartbeat());
         Vitals now = new Vitals(
@@ -89,7 +91,10 @@ class Watch implements RelayStatus {
                 surroundings);
         vitals = now;
         health.health().started(now);
-        startMetrics(channels, found -> show(found, channels, states, view));
+        startMetrics(channels, found -> {
+            show(found, channels, states, view);
+            found.gauge(Metric.THROTTLE_LIMIT, throttle::limit);
+        });
         List<RelayListener> listeners = new ArrayList<>(List.of(new LoggingListener(System::nanoTime)));
         listeners.add(states);
         listeners.add(now.listener());
@@ -188,7 +193,7 @@ class Watch implements RelayStatus {
                 heartbeat.run();
             }
             if (backlog != null) {
-                backlog.look();
+                backlog.refresh();
             }
         });
     }

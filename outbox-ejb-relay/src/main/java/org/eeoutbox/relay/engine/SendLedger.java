@@ -137,7 +137,11 @@ final class SendLedger {
             channel.queue().delay(shard, now() + lockBackoff.after(shard.refusals));
         } else {
             shard.failures = 0;
-            channel.queue().release(shard, batch.hasMoreWork());
+            if (shard.throttled && shard.throttledUntil - now() > 0) {
+                channel.queue().delay(shard, shard.throttledUntil);
+            } else {
+                channel.queue().release(shard, batch.hasMoreWork());
+            }
         }
     }
 

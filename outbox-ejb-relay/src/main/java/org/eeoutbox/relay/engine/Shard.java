@@ -30,6 +30,11 @@ final class Shard {
     /** After a failure, the next claim is not pipelined, which isolates the cause. Set by any worker. */
     volatile boolean stepwise;
 
+    /** The adaptive throttle's pause after the last claim, which ends at {@link #throttledUntil}. For its worker. */
+    boolean throttled;
+
+    long throttledUntil;
+
     Shard(ShardId id) {
         this.id = id;
     }

@@ -39,6 +39,10 @@ final class Worker implements Runnable {
     private final SendLedger ledger;
     private final Mailbox mailbox = new Mailbox();
     private final Executor parts;
+    private final Backpressure backpressure;
+
+    /** The most events in memory. A pipelining connector takes a full batch of each shard, for fewer round trips. */
+    private final int capacity;
 
     private boolean working;
     private long pause;
@@ -48,6 +52,9 @@ final class Worker implements Runnable {
     /** The ack count when a transaction ended with sends outstanding and none acked. */
     private long acksWhenStalled = NOT_STALLED;
 
+    /** The ack count when a claim was ended to free its connection. Until it changes, claims do not wait for acks. */
+    private long acksWhenPoolExhausted = NOT_STALLED;
+
     Worker(Channel channel, RelayContext shared, RelayRuntime runtime) {
         this.channel = channel;
         this.relay = shared.forOneThread();
@@ -56,6 +63,8 @@ final class Worker implements Runnable {
                 channel, relay, new Backoff(2 * LOOK_AGAIN_MIN_NANOS, LOOK_AGAIN_MAX_NANOS, runtime.random()));
         this.sender = new Sender(channel, relay, ledger, mailbox);
         this.parts = runtime.threads().parts();
+        this.backpressure = runtime.backpressure();
+        this.capacity = config.batchSize() * (relay.publisher().pipelines(channel.name()) ? MOST_SHARDS : 1);
         this.restUntil = now();
         channel.queue().add(mailbox);
     }
@@ -131,9 +140,7 @@ final class Worker implements Runnable {
     }
 
     private boolean mayClaim() {
-        return !relay.stop().requested()
-                && ledger.events() < config.batchSize()
-                && ledger.bytes() < config.batchBytes();
+        return !relay.stop().requested() && ledger.events() < capacity && ledger.bytes() < config.batchBytes();
     }
 
     private void idle() {
@@ -191,6 +198,10 @@ final class Worker implements Runnable {
         if (claim.isPresent()) {
             shard.refusals = 0;
             sender.start(batch, claim.get().events(), busy, limits.rows());
+            shard.throttled = claim.get().more() && batch.sendable() > 0;
+            if (shard.throttled) {
+                shard.throttledUntil = backpressure.throttle().spend(batch.sendable(), now());
+            }
         } else {
             relay.listeners().heldElsewhere(shard.id);
             ledger.close(batch);
@@ -211,18 +222,26 @@ final class Worker implements Runnable {
                 lastAckAt = now;
             }
             long left = Math.min(sender.untilWindowEnds(now), relay.stop().remaining(now));
-            if (relay.publisher().isLocal(channel.name())) {
-                // The lock keeps other nodes from calling a slow consumer too, so only an exhausted pool ends it early.
-                boolean slow = transaction.awaitsAcks() && now - lastAckAt >= POOL_CHECK_NANOS;
-                left = slow && relay.publisher().needsConnection(channel.name()) ? 0 : Math.min(left, POOL_CHECK_NANOS);
-            } else if (channel.queue().untilNext(now) == 0 || transaction.hasSettled()) {
+            // The lock keeps other nodes from calling a slow consumer too, so only an exhausted pool ends it early.
+            if (!relay.publisher().isLocal(channel.name())
+                    && (channel.queue().untilNext(now) == 0 || transaction.hasSettled())) {
                 left = Math.min(left, lastAckAt + ACK_GAP_NANOS - now);
             }
-            if (!transaction.awaitsAcks() || left <= 0) {
+            if (!transaction.awaitsAcks() || left <= 0 || mustFreeConnection(now - lastAckAt >= POOL_CHECK_NANOS)) {
                 return;
             }
-            mailbox.await(Math.min(left, sender.untilTimeout(now)));
+            mailbox.await(Math.min(Math.min(left, POOL_CHECK_NANOS), sender.untilTimeout(now)));
         }
+    }
+
+    private boolean mustFreeConnection(boolean acksOverdue) {
+        if (relay.publisher().isLocal(channel.name())) {
+            return acksOverdue && relay.publisher().needsConnection(channel.name());
+        }
+        if (acksOverdue && backpressure.poolExhausted().getAsBoolean()) {
+            acksWhenPoolExhausted = sender.acks();
+        }
+        return acksWhenPoolExhausted == sender.acks();
     }
 
     private void settle(ClaimTransaction transaction) {
@@ -252,7 +271,9 @@ final class Worker implements Runnable {
 
     /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
     private Limits limits(ClaimTransaction transaction) {
-        int rows = Math.min(room(), channel.throttle().mostRows());
+        int allowed =
+                Math.min(channel.throttle().mostRows(), backpressure.throttle().claimSize(now()));
+        int rows = Math.min(Math.min(room(), config.batchSize()), allowed);
         long bytes = config.batchBytes() - ledger.bytes();
         if (isProbing()) {
             return new Limits(Math.min(rows, PROBE_ROWS), bytes, config.maxHold());
@@ -264,7 +285,7 @@ final class Worker implements Runnable {
     }
 
     private int room() {
-        return config.batchSize() - ledger.events();
+        return capacity - ledger.events();
     }
 
     private void rest() {

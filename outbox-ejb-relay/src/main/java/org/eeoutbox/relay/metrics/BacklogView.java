@@ -97,11 +97,12 @@ public final class BacklogView {
                         now.paused()));
     }
 
-    /** Looks, if it is time. To be called about once a second, by one thread at a time. Throws nothing. */
-    public void look() {
+    /** Looks, if it is time. To be called about once a second, by one thread at a time. Throws nothing. Returns whether
+     * there is a new reading. */
+    public boolean look() {
         long now = clock.getAsLong();
         if (!asked || now - askedAt > INTEREST_NANOS || looked && now - lookedAt < pause) {
-            return;
+            return false;
         }
         looked = true;
         lookedAt = now;
@@ -111,9 +112,11 @@ public final class BacklogView {
             long seenAt = clock.getAsLong();
             sight = new Sight(found, sight.now(), seenAt, Duration.ofNanos(seenAt - sight.at()));
             pause = Math.max(PERIOD_NANOS, Math.min(LOOKING * (seenAt - now), LONGEST_PAUSE_NANOS));
+            return true;
         } catch (OutboxException e) {
             // Not logged: the relay itself cannot use the store then, and says so.
             sight = Sight.NONE;
+            return false;
         }
     }
 

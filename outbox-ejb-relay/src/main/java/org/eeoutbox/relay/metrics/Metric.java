@@ -36,6 +36,11 @@ public enum Metric {
     PAUSED(Kind.GAUGE, "outbox.channel.paused", "1 while an operator has paused the channel", "channel"),
     /** Paused by the relay. */
     BREAKER(Kind.GAUGE, "outbox.breaker.open", "1 while the channel is unavailable to this node", "channel"),
+    /** Set by the adaptive throttle. */
+    THROTTLE_LIMIT(
+            Kind.GAUGE,
+            "outbox.throttle.limit",
+            "Events per second at which this node may drain backlogs; 0 for no limit"),
     /** From the commit to the confirmation. */
     LATENCY(
             Kind.TIMER,

@@ -35,7 +35,8 @@ class RelaySettingsTest {
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(10),
                         "/outbox",
-                        new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), true)));
+                        new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), true),
+                        true));
     }
 
     @Test
@@ -49,6 +50,7 @@ class RelaySettingsTest {
                                 "outbox.relay.retry.min-delay", "PT0.2S",
                                 "outbox.relay.retry.max-delay", "PT9S",
                                 "outbox.relay.workers", "3",
+                                "outbox.relay.throttle", "off",
                                 "outbox.relay.heartbeat", "PT4S",
                                 "outbox.relay.stop-grace", "PT0S",
                                 "outbox.attempts.max", "3",
@@ -79,7 +81,8 @@ class RelaySettingsTest {
                         Duration.ofSeconds(4),
                         Duration.ZERO,
                         "https://shop.example/orders",
-                        new HealthSettings(Duration.ofHours(1), Duration.ZERO, true)));
+                        new HealthSettings(Duration.ofHours(1), Duration.ZERO, true),
+                        false));
     }
 
     @Test

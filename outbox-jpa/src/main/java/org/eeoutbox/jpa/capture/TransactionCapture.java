@@ -4,9 +4,12 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +42,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     private boolean busy;
     private boolean ended;
     private RuntimeException failure;
+    private OptionalLong commitStart = OptionalLong.empty();
 
     TransactionCapture(
             EntityManager em,
@@ -81,6 +85,9 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
             return;
         }
         busy = true;
+        if (commitStart.isEmpty()) {
+            commitStart = OptionalLong.of(System.nanoTime());
+        }
         try {
             writeUntilNothingNewIsFired();
         } catch (RuntimeException | Error e) {
@@ -166,6 +173,13 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         return events.stream()
                 .map(event -> new Captured(event.id(), event.shard(), event.isDelayed()))
                 .toList();
+    }
+
+    @Override
+    public Optional<Duration> commitTime() {
+        return commitStart.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(System.nanoTime() - commitStart.getAsLong()));
     }
 
     @Override

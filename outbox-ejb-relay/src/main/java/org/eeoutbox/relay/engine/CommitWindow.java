@@ -1,0 +1,66 @@
+package org.eeoutbox.relay.engine;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The application's commits during one interval. Not thread-safe. */
+@NullMarked
+final class CommitWindow {
+
+    private static final long MIN_NANOS = 200_000_000;
+    private static final long MAX_NANOS = 2_000_000_000;
+    private static final int ENOUGH_COMMITS = 20;
+
+    /** Fewer say nothing about the commit time. */
+    private static final int MIN_COMMITS = 4;
+
+    /** Throughput falls as the mean commit time rises, so this is about what the application may lose. */
+    private static final double TOLERATED_SLOWDOWN = 0.10;
+
+    private final long start;
+    private int commits;
+    private long events;
+    private double sum;
+    private double sumOfSquares;
+
+    CommitWindow(long start) {
+        this.start = start;
+    }
+
+    void add(long commitNanos, int firedEvents) {
+        commits++;
+        events += firedEvents;
+        sum += commitNanos;
+        sumOfSquares += (double) commitNanos * commitNanos;
+    }
+
+    boolean isComplete(long now) {
+        return now - start >= (commits >= ENOUGH_COMMITS ? MIN_NANOS : MAX_NANOS);
+    }
+
+    /** Whether the application was all but idle. */
+    boolean isQuiet(long now) {
+        return commits < MIN_COMMITS || now - start > 2 * MAX_NANOS;
+    }
+
+    double arrivalRate(long now) {
+        return perSecond(events, now);
+    }
+
+    double perSecond(long count, long now) {
+        return count * 1e9 / Math.max(1, now - start);
+    }
+
+    /** Whether commits took longer than tolerated, by more than the standard error of the difference. */
+    boolean isSlowerThan(CommitWindow baseline) {
+        double error = Math.sqrt(varianceOfMean() + baseline.varianceOfMean());
+        return mean() > baseline.mean() * (1 + TOLERATED_SLOWDOWN) + error;
+    }
+
+    private double mean() {
+        return sum / commits;
+    }
+
+    private double varianceOfMean() {
+        return Math.max(0, sumOfSquares / commits - mean() * mean()) / commits;
+    }
+}
