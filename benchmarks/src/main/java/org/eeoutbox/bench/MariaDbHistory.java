@@ -23,7 +23,8 @@ final class MariaDbHistory extends HistoryDatabase {
                 + " sequence, content_type, payload, occurred_at) SELECT 'orders', (seq % " + aggregates + ") % "
                 + Drain.SHARDS + ", UUID(), 'order', CONCAT('a-', seq % " + aggregates
                 + "), 'order.placed', 1, seq DIV "
-                + aggregates + " + 1, 'application/json', '" + Payloads.json("a", 1) + "', UTC_TIMESTAMP(6) FROM seq_0_to_"
+                + aggregates + " + 1, 'application/json', '" + Payloads.json("a", 1)
+                + "', UTC_TIMESTAMP(6) FROM seq_0_to_"
                 + (events - 1));
         execute("ANALYZE TABLE outbox_event");
     }

@@ -93,7 +93,8 @@ final class ThrottleBenchmark {
             execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                     + " sequence, content_type, payload, occurred_at) SELECT 'orders', (i % 1000) % " + Drain.SHARDS
                     + ", gen_random_uuid(), 'order', 'a-' || i % 1000, 'order.placed', 1, i / 1000 + 1,"
-                    + " 'application/json', convert_to('" + Payloads.json("a", 1) + "', 'UTF8'), now() FROM generate_series(0, "
+                    + " 'application/json', convert_to('" + Payloads.json("a", 1)
+                    + "', 'UTF8'), now() FROM generate_series(0, "
                     + (backlog - 1) + ") i");
         }
         execute("VACUUM ANALYZE outbox_event");

@@ -171,7 +171,8 @@ final class Lab implements AutoCloseable {
 
     /** A server with other settings and its own database, starting; the caller's to close. */
     PayaraOutbox configured(String name, Map<String, String> configuration) throws SQLException {
-        return new PayaraOutbox(name, configuration, false, Database.create(postgres, name).withOutbox(), site, broker);
+        return new PayaraOutbox(
+                name, configuration, false, Database.create(postgres, name).withOutbox(), site, broker);
     }
 
     /** Creates the topic of such a server; the caller's to close. */

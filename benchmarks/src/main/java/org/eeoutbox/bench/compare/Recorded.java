@@ -25,7 +25,8 @@ final class Recorded {
             "sustained_per_s",
             "overload_back_s");
 
-    private static final Set<String> SMALLER_IS_BETTER = Set.of("claim_degradation", "drain_cpu_vs_hand", "deployment_ratio");
+    private static final Set<String> SMALLER_IS_BETTER =
+            Set.of("claim_degradation", "drain_cpu_vs_hand", "deployment_ratio");
 
     private final Report before;
 

@@ -60,7 +60,8 @@ final class Run {
 
     private void printElapsed(String what, long start) {
         long now = System.nanoTime();
-        System.err.printf(Locale.ROOT, "%s took %.0f s; %.1f min in total%n", what, (now - start) / 1e9, (now - begin) / 60e9);
+        System.err.printf(
+                Locale.ROOT, "%s took %.0f s; %.1f min in total%n", what, (now - start) / 1e9, (now - begin) / 60e9);
     }
 
     /** Takes one measurement. If it fails, others may still be taken. */
@@ -121,7 +122,8 @@ final class Run {
         if (outbox.isPresent()) {
             Work work = new Work(plan.backlog(), AGGREGATES);
             Table table = report.table("relays", "Relays on one database, draining " + work, "servers");
-            new Relays(lab, outbox.get().getKey(), outbox.get().getValue(), failures).measure(table, work, plan.rounds());
+            new Relays(lab, outbox.get().getKey(), outbox.get().getValue(), failures)
+                    .measure(table, work, plan.rounds());
         }
     }
 

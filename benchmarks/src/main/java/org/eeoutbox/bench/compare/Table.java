@@ -81,9 +81,14 @@ final class Table {
     }
 
     private List<Double> sums(String row, List<String> summed) {
-        int rounds = summed.stream().mapToInt(column -> cell(row, column).size()).min().orElse(0);
+        int rounds = summed.stream()
+                .mapToInt(column -> cell(row, column).size())
+                .min()
+                .orElse(0);
         return IntStream.range(0, rounds)
-                .mapToObj(round -> summed.stream().mapToDouble(column -> cell(row, column).get(round)).sum())
+                .mapToObj(round -> summed.stream()
+                        .mapToDouble(column -> cell(row, column).get(round))
+                        .sum())
                 .toList();
     }
 

@@ -101,7 +101,8 @@ final class Topic implements AutoCloseable {
         long last = System.nanoTime();
         while (deliveries.events() < events) {
             ConsumerRecords<byte[], byte[]> found = consumer.poll(POLL);
-            found.forEach(one -> deliveries.add(new String(one.key(), StandardCharsets.UTF_8), Payloads.number(one.value())));
+            found.forEach(
+                    one -> deliveries.add(new String(one.key(), StandardCharsets.UTF_8), Payloads.number(one.value())));
             if (!found.isEmpty()) {
                 last = System.nanoTime();
             } else if (System.nanoTime() - last > patience.toNanos()) {

@@ -22,6 +22,8 @@ record Work(int events, int aggregates) {
 
     @Override
     public String toString() {
-        return aggregates == 1 ? size() + " events of one aggregate" : String.format(Locale.ROOT, "%,d events of %,d aggregates", events, aggregates);
+        return aggregates == 1
+                ? size() + " events of one aggregate"
+                : String.format(Locale.ROOT, "%,d events of %,d aggregates", events, aggregates);
     }
 }

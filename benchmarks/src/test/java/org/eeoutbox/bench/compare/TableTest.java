@@ -21,8 +21,10 @@ class TableTest {
         }
         cpu.add("outbox", "database", 1_000);
 
-        assertThat(cpu.ratioOfSums("outbox", "hand-read", List.of("database", "relay"))).hasValue(3);
-        assertThat(cpu.ratioOfSums("outbox", "debezium", List.of("database", "relay"))).isEmpty();
+        assertThat(cpu.ratioOfSums("outbox", "hand-read", List.of("database", "relay")))
+                .hasValue(3);
+        assertThat(cpu.ratioOfSums("outbox", "debezium", List.of("database", "relay")))
+                .isEmpty();
     }
 
     @Test

@@ -66,7 +66,8 @@ public class Writer {
     /** Ordered events with a content that the caller can recognise. */
     @Transactional
     public void write(List<Pacer.Event> events) {
-        events.forEach(event -> ordered.fire(new Ordered(event.aggregate(), event.number(), Orders.sample(event.number()))));
+        events.forEach(
+                event -> ordered.fire(new Ordered(event.aggregate(), event.number(), Orders.sample(event.number()))));
     }
 
     /** Ordered events of one aggregate, which another transaction also writes now and then. */

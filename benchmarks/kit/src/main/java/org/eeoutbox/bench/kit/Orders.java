@@ -23,7 +23,8 @@ public final class Orders {
     private static final List<String> SURNAMES = List.of("Okafor", "Lindqvist", "Tanaka", "Moreau", "Novak", "Weber");
     private static final List<String> CITIES = List.of("Hamburg", "Leipzig", "Freiburg", "Bremen", "Augsburg");
     private static final List<String> STREETS = List.of("Lindenallee", "Hafenweg", "Marktplatz", "Am Stadtpark");
-    private static final List<String> MATERIALS = List.of("Stainless steel", "Oiled walnut", "Recycled glass", "Bamboo");
+    private static final List<String> MATERIALS =
+            List.of("Stainless steel", "Oiled walnut", "Recycled glass", "Bamboo");
     private static final List<String> PRODUCTS = List.of("desk lamp", "serving tray", "wall shelf", "coffee grinder");
     private static final List<String> FINISHES = List.of("matte black", "forest green", "natural", "slate grey");
     private static final List<Order> SAMPLES = generate();
@@ -48,7 +49,8 @@ public final class Orders {
     private static Order order(Random random) {
         String name = pick(random, GIVEN_NAMES) + " " + pick(random, SURNAMES);
         String email = name.toLowerCase(Locale.ROOT).replace(' ', '.') + random.nextInt(100) + "@example.org";
-        List<Order.Line> lines = Stream.generate(() -> line(random)).limit(LINES).toList();
+        List<Order.Line> lines =
+                Stream.generate(() -> line(random)).limit(LINES).toList();
         return new Order(
                 "EUR",
                 new Order.Customer(email, id(random), name),

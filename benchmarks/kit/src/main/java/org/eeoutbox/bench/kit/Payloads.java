@@ -17,8 +17,9 @@ public final class Payloads {
     private static final String BEFORE_ORDER = ",\"order\":";
     private static final String BEFORE_ID = ",\"orderId\":\"";
     private static final String END = "\"}";
-    private static final List<String> ORDERS =
-            IntStream.range(0, Orders.COUNT).mapToObj(i -> json(Orders.sample(i))).toList();
+    private static final List<String> ORDERS = IntStream.range(0, Orders.COUNT)
+            .mapToObj(i -> json(Orders.sample(i)))
+            .toList();
 
     private Payloads() {}
 

@@ -23,10 +23,14 @@ public class PayloadsTest {
 
     @Test
     void isWhatJsonbWrites() throws Exception {
-        try (Jsonb jsonb = JsonbBuilder.create()) {
+        Jsonb jsonb = JsonbBuilder.create();
+        try {
             for (int i = 0; i <= Orders.COUNT; i++) {
-                assertThat(Payloads.json("order-7", i)).isEqualTo(jsonb.toJson(new Event("order-7", i, Orders.sample(i))));
+                assertThat(Payloads.json("order-7", i))
+                        .isEqualTo(jsonb.toJson(new Event("order-7", i, Orders.sample(i))));
             }
+        } finally {
+            jsonb.close();
         }
     }
 
@@ -50,7 +54,8 @@ public class PayloadsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 56, Integer.MAX_VALUE})
     void findsTheNumber(int number) {
-        assertThat(Payloads.number(Payloads.json("order-7", number).getBytes(UTF_8))).isEqualTo(number);
+        assertThat(Payloads.number(Payloads.json("order-7", number).getBytes(UTF_8)))
+                .isEqualTo(number);
     }
 
     @ParameterizedTest
