@@ -60,6 +60,12 @@
       <artifactId>outbox-benchmarks-kit</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Spring needs it at run time; the parent declares it as provided. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <dependency>
       <groupId>org.springframework.modulith</groupId>
       <artifactId>spring-modulith-starter-jdbc</artifactId>
