@@ -18,7 +18,7 @@ final class Run {
     private static final String CONTENDER = "contender";
     private static final String IN_SERVER = "outbox, load in the server";
     private static final String UNTHROTTLED = IN_SERVER + ", throttle off";
-    private static final Duration LOAD_WARM_UP = Duration.ofSeconds(25);
+    private static final Duration LOAD_WARM_UP = Duration.ofSeconds(60);
     private static final int AGGREGATES = 1_000;
     private static final int EXTERNAL_LOAD_BACKLOG = 150_000;
     private static final int HOT_AGGREGATES = 20;

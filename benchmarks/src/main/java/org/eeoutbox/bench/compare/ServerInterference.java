@@ -14,6 +14,9 @@ final class ServerInterference {
     private static final Duration WINDOW = Duration.ofSeconds(4);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** More would leave the JIT compiler little of two cores. */
+    private static final int WARM_UP_THREADS = 2;
+
     /** Unmeasured load before each window, from which the throttle learns. */
     private static final Duration LEAD = Duration.ofSeconds(1);
 
@@ -35,7 +38,7 @@ final class ServerInterference {
                         + (ACCOUNTS - 1) + ") i");
         outbox.lay(new Work(0, 1));
         outbox.go();
-        startLoad();
+        startLoad(WARM_UP_THREADS);
         try {
             Thread.sleep(warmUp.toMillis());
         } finally {
@@ -76,7 +79,7 @@ final class ServerInterference {
 
     private Sample sample(long backlog) throws SQLException, InterruptedException {
         topic.begin();
-        startLoad();
+        startLoad(THREADS);
         try {
             Thread.sleep(LEAD.toMillis());
             outbox.go();
@@ -95,8 +98,8 @@ final class ServerInterference {
         }
     }
 
-    private void startLoad() {
-        outbox.get("load/start?threads=" + THREADS + "&accounts=" + ACCOUNTS);
+    private void startLoad(int threads) {
+        outbox.get("load/start?threads=" + threads + "&accounts=" + ACCOUNTS);
     }
 
     /** Also discards the rest of the backlog. */
