@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "demo", description = "Runs the examples on real servers.", usageHelpAutoWidth = true)
 public final class Demo implements Callable<Integer> {
 
-    private static final int DEFAULT_RATE = 200;
+    /** Two cores complete 100 to 160 orders a second. Close to that, the latency is mostly the wait for a core. */
+    private static final int DEFAULT_RATE = 50;
 
     @Spec
     private CommandSpec spec;

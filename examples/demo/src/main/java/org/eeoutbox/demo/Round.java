@@ -53,8 +53,11 @@ final class Round {
     Verdict run() throws InterruptedException {
         try (TopicReader reader = new TopicReader(servers.orderEvents(), load.customers(), ledger)) {
             reader.start();
+            long begun = System.nanoTime();
             placeAll();
-            progress.say("  placed   " + ledger.placedCount() + " orders; waiting for their events and invoices");
+            long rate = Math.round(ledger.placedCount() * 1e9 / (System.nanoTime() - begun));
+            progress.say("  placed   " + ledger.placedCount() + " orders at " + rate
+                    + " per second; waiting for their events and invoices");
             awaitEvents(reader);
         }
         return ledger.verdict();
