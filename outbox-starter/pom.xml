@@ -30,6 +30,11 @@
       <artifactId>outbox-ejb-relay</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-kafka</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- To compile @Incoming; the scope provided is not inherited. At run time the server's own wins. -->
       <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
       <artifactId>microprofile-reactive-messaging-api</artifactId>

@@ -35,8 +35,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-kafka</artifactId>
+      <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
+      <artifactId>microprofile-reactive-messaging-api</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

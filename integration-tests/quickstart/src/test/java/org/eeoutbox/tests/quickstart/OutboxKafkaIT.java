@@ -3,11 +3,9 @@ package org.eeoutbox.tests.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.War;
@@ -17,8 +15,8 @@ class OutboxKafkaIT extends ConnectorContract {
     private final int port = Ports.choose(0);
 
     @Override
-    War withConnector(War war) throws IOException {
-        return war.withLibrary(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaBinding"));
+    War withConnector(War war) {
+        return war; // The starter brings it.
     }
 
     @Override

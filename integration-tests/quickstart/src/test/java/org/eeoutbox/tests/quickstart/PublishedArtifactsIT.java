@@ -97,7 +97,8 @@ class PublishedArtifactsIT {
                 pom -> pom.replace("<version>" + VERSION + "</version>", exclusions)
                         .replace("<build>", repository + "<build>"));
 
-        assertThat(war.resolveSibling("shop/WEB-INF/lib")).isDirectoryNotContaining("glob:**kafka*.jar");
+        assertThat(war.resolveSibling("shop/WEB-INF/lib"))
+                .isDirectoryNotContaining("glob:**/{kafka-clients,smallrye-*kafka}*.jar");
         ShopClient.assertDeliversOnPayara(war, war.resolveSibling("payara"));
     }
 

@@ -45,8 +45,7 @@ class ReleasedWarIT {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + name + ".war"), directory)
                 // Their poms know no starter, and so get nothing that only the starter adds.
                 .withLibrariesOf(
-                        GettingStarted.WAR,
-                        jar -> !jar.startsWith("outbox-starter") && !jar.startsWith("opentelemetry"));
+                        GettingStarted.WAR, jar -> !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));
         return PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve(name))

@@ -1,0 +1,100 @@
+package org.eeoutbox.tests.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.OpenLiberty;
+import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.War;
+import org.eeoutbox.lab.WildFly;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import shop.Billing;
+import shop.Invoice;
+import shop.OrderPlaced;
+import shop.Orders;
+import shop.Shop;
+
+/** The starters bring {@code outbox-kafka} also to applications that lack the classes it links against. */
+@NullMarked
+class UnusedKafkaConnectorIT {
+    private static final String STARTER = "(outbox-(?!smallrye)|uuid-creator|slf4j).*";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    @BeforeAll
+    static void theStarterBringsTheConnector() {
+        assertThat(GettingStarted.WAR.resolveSibling("shop/WEB-INF/lib"))
+                .isDirectoryContaining("glob:**/outbox-kafka-*.jar");
+    }
+
+    @Test
+    void onPayaraMicroWithoutKafkasClient() throws Exception {
+        War war = shop("(?!kafka-clients|smallrye-reactive-messaging-kafka|zstd|lz4|snappy).*", "polling");
+
+        ShopClient.assertDeliversOnPayara(war.withClass(Billing.class).path(), directory.resolve("server"));
+    }
+
+    @Test
+    void onOpenLibertyWithoutKafkasClient() throws Exception {
+        OtherServers.assertDeliversOnLiberty(
+                shop(STARTER, "polling").withClass(Billing.class).path(), directory);
+    }
+
+    @Test
+    void onOpenLibertyWithoutReactiveMessaging() throws Exception {
+        String serverXml = Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
+        try (ServerProcess server = OpenLiberty.in(directory)
+                .serverXml(serverXml.replaceAll("<feature>mpReactiveMessaging.*", ""))
+                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+                .deploy(shopThatOnlyStores())
+                .start()) {
+            assertStores(server);
+        }
+    }
+
+    @Test
+    void onWildFlyWithoutReactiveMessaging() throws Exception {
+        try (ServerProcess server =
+                WildFly.in(directory).deploy(shopThatOnlyStores()).start()) {
+            assertStores(server);
+        }
+    }
+
+    private static void assertStores(ServerProcess server) throws Exception {
+        new ShopClient(server.uri().resolve("shop/api/"))
+                .post("orders", "application/x-www-form-urlencoded", "total=19.99");
+
+        // With CWNEN0049W Open Liberty reports that it skips the connector's class.
+        assertThat(Files.readAllLines(server.log()))
+                .filteredOn(line -> line.matches(".*(WARN|ERROR| [WE] ).*"))
+                .noneMatch(line -> line.contains("org.eeoutbox.kafka") && !line.contains("CWNEN0049W"));
+    }
+
+    /** With the API jar of {@code outbox-starter}; SmallRye's copy of the API lacks the class named here. */
+    private Path shopThatOnlyStores() throws IOException {
+        return shop(STARTER + "|kafka-clients.*", "off")
+                .withLibrary(Classpath.jar("org.eclipse.microprofile.reactive.messaging.spi.ConnectorAttribute"))
+                .path();
+    }
+
+    private War shop(String libraries, String relay) throws IOException {
+        War war = War.create(directory.resolve("shop.war"));
+        for (Class<?> type : List.of(Invoice.class, OrderPlaced.class, Orders.class, Shop.class)) {
+            war.withClass(type);
+        }
+        return war.withLibrariesOf(GettingStarted.WAR, jar -> jar.matches(libraries))
+                .withResource(
+                        "META-INF/persistence.xml",
+                        GettingStarted.files().get("src/main/resources/META-INF/persistence.xml"))
+                .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\noutbox.relay=" + relay);
+    }
+}
