@@ -7,7 +7,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
 
-/** Kafka through {@code smallrye-kafka}, which the applications configure themselves. */
+/** Kafka, whose connectors the applications configure themselves. */
 final class Kafka implements Broker {
 
     private final int port = Ports.choose(0);
