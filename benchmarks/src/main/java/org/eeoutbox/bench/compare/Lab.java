@@ -86,6 +86,7 @@ final class Lab implements AutoCloseable {
                 // What would hit one contender and not the next: checkpoints come when they are asked for.
                 .config("checkpoint_timeout", "1h")
                 .config("max_wal_size", "16GB")
+                .config("min_wal_size", "2GB") // Segments are recycled, as on a server that has run for a while.
                 .config("shared_buffers", "1GB")
                 .config("wal_level", "logical")
                 .config("shared_preload_libraries", "pg_stat_statements")

@@ -55,7 +55,7 @@ record Plan(
     /** Ends within 40 minutes on two cores. */
     static Plan full(int rounds) {
         return new Plan(
-                2,
+                4,
                 rounds,
                 200_000,
                 100_000,
