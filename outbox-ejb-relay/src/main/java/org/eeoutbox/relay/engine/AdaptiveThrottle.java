@@ -24,7 +24,7 @@ public final class AdaptiveThrottle {
     private static final int WINDOWS_PER_BASELINE = 25;
 
     /** A claim takes the events of this long: short claims at a steady pace keep the application's p99 low. */
-    private static final long SLICE_NANOS = 20_000_000;
+    private static final long SLICE_NANOS = 10_000_000;
 
     /** A relay that has fallen behind the limit, as with a distant broker, may catch up this much with larger claims. */
     private static final long CREDIT_NANOS = 1_000_000_000;

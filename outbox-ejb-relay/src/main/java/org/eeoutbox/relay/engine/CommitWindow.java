@@ -16,6 +16,11 @@ final class CommitWindow {
     /** Throughput falls as the mean commit time rises, so this is about what the application may lose. */
     private static final double TOLERATED_SLOWDOWN = 0.10;
 
+    /** A long claim can delay a few commits a lot without moving the mean. */
+    private static final double TOLERATED_TAIL_SLOWDOWN = 0.20;
+
+    private static final int MIN_COMMITS_FOR_TAIL = 100;
+
     private final long start;
     private int commits;
     private long events;
@@ -50,17 +55,24 @@ final class CommitWindow {
         return count * 1e9 / Math.max(1, now - start);
     }
 
-    /** Whether commits took longer than tolerated, by more than the standard error of the difference. */
+    /** Whether commits took longer than tolerated. The means must also differ by more than their standard error. */
     boolean isSlowerThan(CommitWindow baseline) {
-        double error = Math.sqrt(varianceOfMean() + baseline.varianceOfMean());
-        return mean() > baseline.mean() * (1 + TOLERATED_SLOWDOWN) + error;
+        double error = Math.sqrt(variance() / commits + baseline.variance() / baseline.commits);
+        boolean tailKnown = Math.min(commits, baseline.commits) >= MIN_COMMITS_FOR_TAIL;
+        return mean() > baseline.mean() * (1 + TOLERATED_SLOWDOWN) + error
+                || (tailKnown && tail() > baseline.tail() * (1 + TOLERATED_TAIL_SLOWDOWN));
     }
 
     private double mean() {
         return sum / commits;
     }
 
-    private double varianceOfMean() {
-        return Math.max(0, sumOfSquares / commits - mean() * mean()) / commits;
+    /** Stands in for p99. */
+    private double tail() {
+        return mean() + 3 * Math.sqrt(variance());
+    }
+
+    private double variance() {
+        return Math.max(0, sumOfSquares / commits - mean() * mean());
     }
 }

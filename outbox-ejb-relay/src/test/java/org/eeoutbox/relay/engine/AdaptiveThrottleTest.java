@@ -24,6 +24,9 @@ class AdaptiveThrottleTest {
     /** At this drain rate commits take twice as long. */
     private double harmfulRate = 50_000;
 
+    /** Above this drain rate one commit in fifty takes four times as long. */
+    private double stallingRate = Double.POSITIVE_INFINITY;
+
     private long roundTripMillis;
     private boolean backlog = true;
 
@@ -43,7 +46,8 @@ class AdaptiveThrottleTest {
             double slowdown = 1 + recentRate / harmfulRate;
             slowdowns += slowdown;
             for (double due = transactionsPerSecond / 1_000; random.nextDouble() < due; due--) {
-                throttle.committed((long) (commitMillis * slowdown * (0.5 + random.nextDouble()) * STEP), 1);
+                double stall = recentRate > stallingRate && random.nextInt(50) == 0 ? 4 : 1;
+                throttle.committed((long) (commitMillis * slowdown * stall * (0.5 + random.nextDouble()) * STEP), 1);
             }
         }
         return new Result((double) drained / seconds, slowdowns / (seconds * 1_000));
@@ -71,6 +75,13 @@ class AdaptiveThrottleTest {
         assertThat(result.slowdown()).isLessThan(atFloor * 1.12);
         assertThat(result.drainRate()).isGreaterThan(3 * transactionsPerSecond);
         assertThat(throttle.limit()).isPositive();
+    }
+
+    @Test
+    void yieldsWhenOnlyTheSlowestCommitsSuffer() {
+        harmfulRate = Double.POSITIVE_INFINITY;
+        stallingRate = 20_000;
+        assertThat(run(30).drainRate()).isBetween(stallingRate / 2, stallingRate);
     }
 
     @ParameterizedTest
