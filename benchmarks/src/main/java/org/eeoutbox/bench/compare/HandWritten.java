@@ -115,7 +115,7 @@ final class HandWritten implements Contender {
     /** Its loop is small, and both variants run it in one JVM. */
     @Override
     public int warmUps(int usual) {
-        return Math.max(1, usual - 1);
+        return Math.max(1, usual / 2);
     }
 
     private void work() {

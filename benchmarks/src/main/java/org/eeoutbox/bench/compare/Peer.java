@@ -125,7 +125,7 @@ final class Peer implements Writing {
     /** A small share gives the JVM less to compile from. */
     @Override
     public int warmUps(int usual) {
-        return setup.part() == 1 ? usual : Math.max(3, usual);
+        return setup.part() == 1 ? usual : 3;
     }
 
     @Override
