@@ -63,7 +63,7 @@ final class ChannelReader {
                 .text(key)
                 .orElseThrow(() -> new OutboxConfigurationException(
                         "Events are published on the channel '" + channel + "', which has no connector: set '" + key
-                                + "', such as smallrye-kafka (on Open Liberty: liberty-kafka), add an @Incoming"
+                                + "', such as outbox-kafka, add an @Incoming"
                                 + " consumer for local delivery, or give the events another"
                                 + " channel: in @Outboxed, in 'outbox.event...', or with 'outbox.default-channel'."));
         if (!withDefaults) {

@@ -74,7 +74,7 @@ class PublishedArtifactsIT {
         Path war = build(installed, pom -> pom);
 
         assertDeliversLocallyThenToKafka(
-                war, "smallrye-kafka", each -> ShopClient.assertDeliversOnPayara(each, each.resolveSibling("payara")));
+                war, each -> ShopClient.assertDeliversOnPayara(each, each.resolveSibling("payara")));
     }
 
     @Test
@@ -121,17 +121,16 @@ class PublishedArtifactsIT {
     @Test
     void onWildFly() throws Exception {
         assertDeliversLocallyThenToKafka(
-                buildForOtherServers(), "smallrye-kafka", war -> OtherServers.assertDeliversOnWildFly(war, directory));
+                buildForOtherServers(), war -> OtherServers.assertDeliversOnWildFly(war, directory));
     }
 
     @Test
     void onOpenLiberty() throws Exception {
         assertDeliversLocallyThenToKafka(
-                buildForOtherServers(), "liberty-kafka", war -> OtherServers.assertDeliversOnLiberty(war, directory));
+                buildForOtherServers(), war -> OtherServers.assertDeliversOnLiberty(war, directory));
     }
 
-    private static void assertDeliversLocallyThenToKafka(Path war, String connector, ThrowingConsumer<Path> server)
-            throws IOException {
+    private static void assertDeliversLocallyThenToKafka(Path war, ThrowingConsumer<Path> server) throws IOException {
         server.accept(war);
 
         try (KafkaBroker kafka = KafkaBroker.builder().fast().start();
@@ -140,7 +139,7 @@ class PublishedArtifactsIT {
                         new StringDeserializer(),
                         new StringDeserializer())) {
             kafka.createTopic("orders", 1);
-            String config = GettingStarted.kafkaConfig(kafka.bootstrapServers()).replace("smallrye-kafka", connector);
+            String config = GettingStarted.kafkaConfig(kafka.bootstrapServers());
             server.accept(War.copy(war, war.resolveSibling("kafka"))
                     .withResource(GettingStarted.CONFIG, config)
                     .path());
