@@ -12,6 +12,7 @@ final class Memory {
 
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
     private static final Pattern USED = Pattern.compile(" used (\\d+)K");
+    private static final Pattern LIVE_BYTES = Pattern.compile("Total\\s+\\d+\\s+(\\d+)");
     private static final double KB_PER_MB = 1024;
 
     /** Each look stops the JVM. */
@@ -26,7 +27,7 @@ final class Memory {
             try {
                 while (true) {
                     Thread.sleep(PAUSE_MILLIS);
-                    greatest[0] = Math.max(greatest[0], heap(pid));
+                    greatest[0] = Math.max(greatest[0], busyHeap(pid));
                 }
             } catch (InterruptedException | IOException e) {
                 // It has happened; and if looking fails, the last look says so.
@@ -40,6 +41,11 @@ final class Memory {
             watch.join();
         }
         return Math.max(greatest[0], heap(pid));
+    }
+
+    /** Collects and counts in one pause. Between two commands, a drain would refill the young generation. */
+    private static double busyHeap(long pid) throws IOException {
+        return number(LIVE_BYTES, jcmd(pid, "GC.class_histogram")) / 1024;
     }
 
     private static double heap(long pid) throws IOException {
