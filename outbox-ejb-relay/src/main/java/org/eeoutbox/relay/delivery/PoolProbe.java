@@ -15,6 +15,10 @@ public final class PoolProbe {
     private final LongSupplier nanoClock;
     private final long timeoutNanos;
     private volatile boolean running;
+
+    /** A pool with a short timeout of its own fails the query before it counts as stuck. */
+    private volatile boolean failed;
+
     private boolean stuck;
     private long deadline;
 
@@ -40,14 +44,15 @@ public final class PoolProbe {
         }
     }
 
-    /** Never blocks: one call starts the query in the background, and later ones see whether it is stuck. */
+    /** Never blocks: one call starts the query in the background, and later ones see whether it is stuck or has failed. */
     public synchronized boolean isExhausted() {
+        boolean justFailed = !running && failed && nanoClock.getAsLong() - deadline < timeoutNanos;
         if (!running) {
             running = true;
             deadline = nanoClock.getAsLong() + (stuck ? STILL_EXHAUSTED_NANOS : timeoutNanos);
             try {
                 thread.execute(() -> {
-                    isAvailable();
+                    failed = !isAvailable();
                     running = false;
                 });
             } catch (RuntimeException e) {
@@ -55,6 +60,6 @@ public final class PoolProbe {
             }
         }
         stuck = running && nanoClock.getAsLong() - deadline >= 0;
-        return stuck;
+        return stuck || justFailed;
     }
 }
