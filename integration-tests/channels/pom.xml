@@ -16,7 +16,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>Kafka*IT</it.default>
-    <it.smoke>Amqp*IT</it.smoke>
+    <it.smoke>Amqp*IT, OutboxKafkaChannelIT</it.smoke>
     <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
