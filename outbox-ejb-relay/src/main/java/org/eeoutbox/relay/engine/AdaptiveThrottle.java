@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how fast a node drains backlogs, so that the application's commits stay fast. One limit covers all channels, since
- * they share the database and the CPUs. Shards without a backlog are never delayed. Thread-safe.
+ * they share the database and the CPUs. It applies to the shards that have a backlog. Thread-safe.
  *
  * <p>While the application is quiet there is no limit. Otherwise a drain starts at the floor, where it measures the
  * baseline commit time. The limit then rises while commits stay near the baseline, and falls when they do not. It returns to
@@ -19,7 +19,9 @@ public final class AdaptiveThrottle {
     private static final double MIN_RATE = 1_000;
     private static final double ARRIVAL_FACTOR = 1.5;
 
+    /** Per 200 ms, but a longer window at most doubles the limit. */
     private static final double INCREASE = 1.25;
+
     private static final double DECREASE = 0.6;
     private static final int WINDOWS_PER_BASELINE = 25;
 
@@ -86,6 +88,7 @@ public final class AdaptiveThrottle {
         if (drain == null) {
             drain = new Drain(now);
             window = new CommitWindow(now);
+            return now; // This claim was read before there was a limit.
         }
         return drain.spend(events, now);
     }
@@ -144,7 +147,7 @@ public final class AdaptiveThrottle {
         void adjust(CommitWindow ended, long now) {
             achieved = ended.perSecond(claimed, now);
             claimed = 0;
-            double next = next(ended);
+            double next = next(ended, Math.min(2, Math.pow(INCREASE, ended.length(now))));
             if (next <= floor() && baseline != null) {
                 baseline = null;
                 settling = true;
@@ -155,7 +158,7 @@ public final class AdaptiveThrottle {
             limit = Math.max(next, floor());
         }
 
-        private double next(CommitWindow ended) {
+        private double next(CommitWindow ended, double increase) {
             if (settling) {
                 settling = false;
                 return 0;
@@ -163,7 +166,7 @@ public final class AdaptiveThrottle {
             if (baseline == null) {
                 baseline = ended;
                 baselineAge = 0;
-                double resumed = Math.max(limitAfterBaseline, floor() * INCREASE);
+                double resumed = Math.max(limitAfterBaseline, floor() * increase);
                 limitAfterBaseline = 0;
                 return resumed;
             }
@@ -175,7 +178,7 @@ public final class AdaptiveThrottle {
                 return 0;
             }
             // A limit that the relay does not reach has not been tested.
-            return achieved * 2 > limit ? limit * INCREASE : limit;
+            return achieved * 2 > limit ? limit * increase : limit;
         }
 
         void backlogIs(long events) {

@@ -8,10 +8,9 @@ final class CommitWindow {
 
     private static final long MIN_NANOS = 200_000_000;
     private static final long MAX_NANOS = 2_000_000_000;
-    private static final int ENOUGH_COMMITS = 20;
 
-    /** Fewer say nothing about the commit time. */
-    private static final int MIN_COMMITS = 4;
+    /** Fewer say too little about the commit time. */
+    private static final int MIN_COMMITS = 20;
 
     /** Throughput falls as the mean commit time rises, so this is about what the application may lose. */
     private static final double TOLERATED_SLOWDOWN = 0.10;
@@ -39,12 +38,17 @@ final class CommitWindow {
     }
 
     boolean isComplete(long now) {
-        return now - start >= (commits >= ENOUGH_COMMITS ? MIN_NANOS : MAX_NANOS);
+        return now - start >= (commits >= MIN_COMMITS ? MIN_NANOS : MAX_NANOS);
     }
 
     /** Whether the application was all but idle. */
     boolean isQuiet(long now) {
         return commits < MIN_COMMITS || now - start > 2 * MAX_NANOS;
+    }
+
+    /** 1 for the shortest window; more if commits are rare. */
+    double length(long now) {
+        return (double) (now - start) / MIN_NANOS;
     }
 
     double arrivalRate(long now) {

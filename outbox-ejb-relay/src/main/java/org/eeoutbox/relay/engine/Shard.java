@@ -30,7 +30,13 @@ final class Shard {
     /** After a failure, the next claim is not pipelined, which isolates the cause. Set by any worker. */
     volatile boolean stepwise;
 
-    /** The adaptive throttle's pause after the last claim, which ends at {@link #throttledUntil}. For its worker. */
+    /** So many events at once are no backlog yet, and pass the adaptive throttle. */
+    static final int BURST = 250;
+
+    /** The events sent since a claim last emptied the shard, up to {@link #BURST}; for its worker. */
+    int streak;
+
+    /** Whether the adaptive throttle delays the next claim, and until when; for its worker. */
     boolean throttled;
 
     long throttledUntil;

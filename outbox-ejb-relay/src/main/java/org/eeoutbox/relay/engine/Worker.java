@@ -186,7 +186,7 @@ final class Worker implements Runnable {
         // Also if the claim fails: a shard that fails again and again must not take the others with it each time.
         shard.refusals++;
         Set<Chain> busy = ledger.busyChains(shard);
-        Limits limits = limits(transaction);
+        Limits limits = limits(shard, transaction);
         // Rows of busy chains must not hide the rest, so more are read than sent.
         int rows = busy.isEmpty() ? limits.rows() : Math.max(limits.rows(), room() / MOST_SHARDS);
         Optional<Claim> claim = transaction.claim(batch, new Limits(rows, limits.bytes(), limits.maxHold()));
@@ -198,13 +198,18 @@ final class Worker implements Runnable {
         if (claim.isPresent()) {
             shard.refusals = 0;
             sender.start(batch, claim.get().events(), busy, limits.rows());
-            shard.throttled = claim.get().more() && batch.sendable() > 0;
-            if (shard.throttled) {
-                shard.throttledUntil = backpressure.throttle().spend(batch.sendable(), now());
-            }
+            throttle(shard, batch.sendable(), claim.get().more());
         } else {
             relay.listeners().heldElsewhere(shard.id);
             ledger.close(batch);
+        }
+    }
+
+    private void throttle(Shard shard, int sent, boolean more) {
+        shard.streak = more ? Math.min(Shard.BURST, shard.streak + sent) : 0;
+        shard.throttled = shard.streak == Shard.BURST && sent > 0;
+        if (shard.throttled) {
+            shard.throttledUntil = backpressure.throttle().spend(sent, now());
         }
     }
 
@@ -270,9 +275,10 @@ final class Worker implements Runnable {
     }
 
     /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
-    private Limits limits(ClaimTransaction transaction) {
-        int allowed =
-                Math.min(channel.throttle().mostRows(), backpressure.throttle().claimSize(now()));
+    private Limits limits(Shard shard, ClaimTransaction transaction) {
+        int adaptive =
+                Math.max(Shard.BURST - shard.streak, backpressure.throttle().claimSize(now()));
+        int allowed = Math.min(channel.throttle().mostRows(), adaptive);
         int rows = Math.min(Math.min(room(), config.batchSize()), allowed);
         long bytes = config.batchBytes() - ledger.bytes();
         if (isProbing()) {

@@ -55,13 +55,13 @@ class AdaptiveThrottleTest {
 
     private int claim() {
         int events = Math.min(BATCH, throttle.claimSize(now));
-        long busy = Math.max(events * 1_000 * STEP / FULL_SPEED, roundTripMillis * STEP);
+        long busy = Math.max(events * 1_000L * STEP / FULL_SPEED, roundTripMillis * STEP);
         claimAt = now + Math.max(busy, throttle.spend(events, now) - now);
         return events;
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0, 0.2})
+    @ValueSource(doubles = {0, 0.2, 4})
     void aQuietApplicationOrARelayOnlyNodeHasNoLimit(double rate) {
         transactionsPerSecond = rate;
         assertThat(run(10).drainRate()).isEqualTo(FULL_SPEED);

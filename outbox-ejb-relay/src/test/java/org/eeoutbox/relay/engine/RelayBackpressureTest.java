@@ -45,19 +45,21 @@ class RelayBackpressureTest extends RelayFixture {
     }
 
     @Test
-    void aBacklogWaitsForTheThrottleAndOtherShardsDoNot() {
+    void aBacklogWaitsForTheThrottleAndABurstOnAnotherShardDoesNot() {
         IntStream.range(0, 50).forEach(i -> throttle.committed(1_000_000, 1));
         advance(200);
         IntStream.range(0, 2_000).forEach(i -> store.append(SHARD, "a" + i % 7));
         broker.behaviour = Broker::confirm;
         relay.start();
         relay.wake(Set.of(SHARD));
-        eventually().until(() -> store.size() == 1_500);
+        // One claim before there is a limit, and one of 10 ms.
+        int left = 2_000 - 500 - 13;
+        eventually().until(() -> store.size() == left);
 
-        OutboxEvent fresh = store.append(OTHER, "b");
+        IntStream.range(0, 200).forEach(i -> store.append(OTHER, "b"));
         relay.wake(Set.of(SHARD, OTHER));
-        eventually().until(() -> broker.arrived().contains(fresh) && store.size() == 1_500);
-        assertThat(broker.arrived()).hasSize(501);
+        eventually().until(() -> store.size() == left);
+        assertThat(broker.arrived()).hasSize(2_000 - left + 200);
         assertThat(throttle.limit()).isEqualTo(1_000 + 1.5 * 250);
 
         eventually().until(() -> {
