@@ -16,6 +16,7 @@ public class Account {
     @Id
     private int id;
 
+    @SuppressWarnings("UnusedVariable") // The provider reads it.
     private long balance;
 
     /** For the provider. */
