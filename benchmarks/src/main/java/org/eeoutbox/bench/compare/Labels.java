@@ -13,8 +13,8 @@ final class Labels {
             "greatest heap in use, MB", "peak heap, MB",
             "deployed within, s", "deployment, s",
             "latency is back after, s", "recovery, s",
-            "slowest 1 %, ratio to none", "p99 vs idle",
-            "transactions/s, ratio to none", "transactions/s vs idle",
+            "slowest 1 %, ratio to none", "p99 vs no backlog",
+            "transactions/s, ratio to none", "transactions/s vs no backlog",
             "throughput, ratio to by hand", "throughput vs baseline",
             "throughput in overload, ratio to before", "overload throughput vs sustained");
 

@@ -52,7 +52,7 @@ record Plan(
      */
     record Stress(int steps, int stepSeconds, int seconds, int after) {}
 
-    /** Ends within 40 minutes on two cores. */
+    /** Takes about 55 minutes on two cores. */
     static Plan full(int rounds) {
         return new Plan(
                 4,
