@@ -134,6 +134,7 @@ final class EventActions {
                 .apply(session.sql(), row.get().info().state())) {
             return notQuarantined(session, id, Optional.empty());
         }
+        session.transitions(row.get().shardId()).announceRepair();
         return done(row.get(), "Event " + id + " was repaired: " + String.join(", ", changes) + ".");
     }
 

@@ -111,14 +111,27 @@ final class BlockedTable {
         return change("DELETE FROM outbox_blocked" + AGGREGATE + and, shard.channel(), key.type(), key.id(), value);
     }
 
-    /** The version is random: after a crash or failover, a counter would repeat a value that a relay has cached. */
     private boolean change(String statement, Object... parameters) throws SQLException {
         boolean changed = sql.update(statement, parameters) > 0;
-        if (changed && !announced) {
+        if (changed) {
+            announce();
+        }
+        return changed;
+    }
+
+    /** The version is random: after a crash or failover, a counter would repeat a value that a relay has cached. */
+    void announce() throws SQLException {
+        if (!announced) {
             announced = true;
             String update = "UPDATE outbox_shard SET blocked = ? WHERE channel = ? AND shard = ?";
             sql.update(update, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), shard.channel(), shard.shard());
         }
-        return changed;
+    }
+
+    /** Needs no lock. */
+    long version() throws SQLException {
+        String query = "SELECT blocked FROM outbox_shard WHERE channel = ? AND shard = ?";
+        return sql.first(row -> row.getLong(1), query, shard.channel(), shard.shard())
+                .orElse(0L);
     }
 }

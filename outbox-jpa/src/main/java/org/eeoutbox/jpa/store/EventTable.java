@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
@@ -37,6 +38,7 @@ public final class EventTable {
      * @param availableAt until when; {@code null} if it is in outbox_event
      * @param block what stands before it in its aggregate; {@code null} if nothing does
      * @param ahead whether it was claimed ahead of its turn, far from the head of its shard
+     * @param after the event that precedes it in its aggregate and its claim; {@code null} if none does
      */
     record Row(
             OutboxEvent event,
@@ -46,7 +48,8 @@ public final class EventTable {
             String reason,
             Instant availableAt,
             Block block,
-            boolean ahead)
+            boolean ahead,
+            UUID after)
             implements Claimed {
 
         /** It has to wait for another event of its aggregate. */
@@ -80,11 +83,15 @@ public final class EventTable {
 
         /** The same event after a move; without a reason, to outbox_event. */
         Row withReason(String other) {
-            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead);
+            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after);
         }
 
         Row asAhead() {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true);
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true, after);
+        }
+
+        Row following(UUID predecessor) {
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, predecessor);
         }
 
         @Override
@@ -147,7 +154,7 @@ public final class EventTable {
                 row.getLong("position"));
         String reason = row.getString("reason");
         Instant availableAt = reason == null ? null : dialect.instant(row, row.findColumn("available_at"));
-        return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block, false);
+        return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block, false, null);
     }
 
     public static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -172,16 +174,40 @@ public final class JdbcOutboxStore implements OutboxStore {
         if (outcome.isEmpty()) {
             return 0;
         }
+        try {
+            return settleLate(shard, outcome, Transitions.needsLock(outcome));
+        } catch (ShardChanged e) {
+            return settleLate(shard, outcome, true);
+        }
+    }
+
+    /**
+     * Plain acks do not wait for the shard's lock. An operator can then repair an event between the check of its content and
+     * its removal, which the shard's version reveals.
+     */
+    private int settleLate(ShardId shard, Outcome outcome, boolean needsLock) {
         return transaction("settle events of " + shard, sql -> {
             Dialect dialect = schema.dialect();
             dialect.prepareSettlement(sql, Transitions.IDLE_TIMEOUT);
             Transitions transitions = new Transitions(sql, dialect, shard);
-            if (Transitions.needsLock(outcome) || (history && !dialect.movesAtomically())) {
+            boolean locked = needsLock || (history && !dialect.movesAtomically());
+            if (locked) {
                 transitions.lock();
             }
+            long version = locked ? 0 : transitions.version();
             Outcome valid = new LateAnswers(sql, dialect, shard, outcome).valid(outcome);
-            return transitions.settle(valid, List.of(), history);
+            int settled = transitions.settle(valid, List.of(), history);
+            if (!locked && transitions.version() != version) {
+                throw new ShardChanged();
+            }
+            return settled;
         });
+    }
+
+    /** Rolls back a settlement that has to be repeated under the shard's lock. */
+    private static final class ShardChanged extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
     }
 
     private <T> T transaction(String what, LocalTransaction.Work<T> work) {
@@ -208,6 +234,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         private final ShardId shard;
         private final List<Row> rows = new ArrayList<>();
         private final List<OutboxEvent> parked = new ArrayList<>();
+        private final Map<BlockedAggregates.Key, UUID> last = new HashMap<>();
         private long bytes;
         private boolean more;
         private boolean ended;
@@ -269,7 +296,9 @@ public final class JdbcOutboxStore implements OutboxStore {
         }
 
         private void add(Row row) {
-            rows.add(row);
+            UUID predecessor =
+                    row.isOrdered() ? last.put(row.aggregate(), row.event().id()) : null;
+            rows.add(predecessor == null ? row : row.following(predecessor));
             bytes += row.bytes();
         }
 

@@ -1,7 +1,8 @@
 package org.eeoutbox.jpa.store;
 
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,8 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.ClaimReader.Source;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -24,34 +24,47 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * Answers that come when the claim has ended. Meanwhile another relay may have tried an event of outbox_waiting, and an
+ * Answers that come when the claim has ended. Meanwhile another relay may have tried an event, and an
  * operator may have repaired it or sent it once more; then the answer is about something else. One that is not there any
- * more needs no answer: it was published, or an operator has to decide about it. That needs the shard's lock.
+ * more needs no answer: it was published, or an operator has to decide about it.
  *
  * <p>And the database may have failed over to a server that had not heard of an event yet, and has given its position to
  * another one.
  */
 final class LateAnswers {
 
-    private static final String READ =
-            "SELECT " + EventColumns.ALL + ", " + ClaimReader.Source.DUE.extra() + " FROM outbox_waiting";
+    private static final String READ = "SELECT " + EventColumns.ALL + ", ";
 
     private final Map<UUID, Row> waiting = new HashMap<>();
-    private final Set<UUID> pending = new HashSet<>();
+    private final Map<UUID, Row> pending = new HashMap<>();
+
+    /** The predecessors of the answered events that are still to be published. */
+    private final Set<UUID> unsettled = new HashSet<>();
 
     LateAnswers(Sql sql, Dialect dialect, ShardId shard, Outcome outcome) throws SQLException {
-        List<Row> wereWaiting = rows(outcome, Row::isWaiting);
-        List<Row> mayBePending = rows(outcome, row -> !row.isWaiting() || row.isParked());
-        if (!wereWaiting.isEmpty()) {
-            Where where = EventTable.select(sql, dialect, shard, wereWaiting);
-            Sql.Mapper<Row> mapper = row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
-            sql.list(mapper, READ + where.text(), where.parameters())
-                    .forEach(row -> waiting.put(row.event().id(), row));
+        read(sql, dialect, shard, Source.DUE, rows(outcome, Row::isWaiting), waiting);
+        read(sql, dialect, shard, Source.EVENTS, rows(outcome, row -> !row.isWaiting() || row.isParked()), pending);
+        List<UUID> predecessors = rows(outcome, row -> row.after() != null).stream()
+                .map(Row::after)
+                .toList();
+        if (!predecessors.isEmpty()) {
+            Where where = Where.in("id", predecessors);
+            Sql.Mapper<UUID> id = row -> dialect.uuid(row, 1);
+            String ordered = " AND reason <> '" + Waiting.REPLAY + "'";
+            unsettled.addAll(sql.list(id, "SELECT id FROM outbox_event" + where.text(), where.parameters()));
+            unsettled.addAll(
+                    sql.list(id, "SELECT id FROM outbox_waiting" + where.text() + ordered, where.parameters()));
         }
-        if (!mayBePending.isEmpty()) {
-            Where where = EventTable.select(sql, dialect, shard, mayBePending);
-            String query = "SELECT id FROM outbox_event" + where.text();
-            pending.addAll(sql.list(row -> dialect.uuid(row, 1), query, where.parameters()));
+    }
+
+    private static void read(
+            Sql sql, Dialect dialect, ShardId shard, Source source, List<Row> rows, Map<UUID, Row> into)
+            throws SQLException {
+        if (!rows.isEmpty()) {
+            Where where = EventTable.select(sql, dialect, shard, rows);
+            Sql.Mapper<Row> mapper = row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
+            sql.list(mapper, READ + source.extra() + " FROM " + source.table() + where.text(), where.parameters())
+                    .forEach(row -> into.put(row.event().id(), row));
         }
     }
 
@@ -73,7 +86,26 @@ final class LateAnswers {
                 .map(f -> new Failed(relocated(f.claimed()), f.counts(), f.kind(), f.error(), f.retryAfter(), f.hold()))
                 .filter(this::isLastTry)
                 .toList();
-        return new Outcome(published, failed);
+        return inOrder(new Outcome(published, failed));
+    }
+
+    /** An event whose predecessor will be sent again, for instance after a repair, must follow it again. */
+    private Outcome inOrder(Outcome outcome) {
+        List<Row> rows = new ArrayList<>(rows(outcome, row -> true));
+        rows.sort(Comparator.comparingLong(row -> row.event().position()));
+        Set<UUID> settled = new HashSet<>();
+        for (Row row : rows) {
+            if (!unsettled.contains(row.after()) || settled.contains(row.after())) {
+                settled.add(row.event().id());
+            }
+        }
+        Predicate<Claimed> isSettled =
+                claimed -> settled.contains(claimed.event().id());
+        return new Outcome(
+                outcome.published().stream().filter(isSettled).toList(),
+                outcome.failed().stream()
+                        .filter(f -> isSettled.test(f.claimed()))
+                        .toList());
     }
 
     /** When its claim ended, an event sent from a long queue became the first of it, or returned to outbox_event. */
@@ -97,7 +129,7 @@ final class LateAnswers {
     private boolean hasLeft(Claimed claimed) {
         Row then = (Row) claimed;
         if (!then.isWaiting()) {
-            return pending.contains(then.event().id());
+            return isStillPending(then);
         }
         Row now = waiting.get(then.event().id());
         return now != null
@@ -108,7 +140,7 @@ final class LateAnswers {
     private boolean isLastTry(Failed failed) {
         Row then = (Row) failed.claimed();
         if (!then.isWaiting()) {
-            return pending.contains(then.event().id());
+            return isStillPending(then);
         }
         Row now = waiting.get(then.event().id());
         return now != null && isSameContent(then, now) && isUntouched(then, now);
@@ -121,11 +153,12 @@ final class LateAnswers {
                 && Objects.equals(then.availableAt(), now.availableAt());
     }
 
+    private boolean isStillPending(Row then) {
+        Row now = pending.get(then.event().id());
+        return now != null && isSameContent(then, now);
+    }
+
     private static boolean isSameContent(Row then, Row now) {
-        OutboxMessage sent = then.event().message();
-        OutboxMessage next = now.event().message();
-        return sent.contentType().equals(next.contentType())
-                && sent.headers().equals(next.headers())
-                && Arrays.equals(sent.payload().orElse(null), next.payload().orElse(null));
+        return then.event().message().equals(now.event().message());
     }
 }

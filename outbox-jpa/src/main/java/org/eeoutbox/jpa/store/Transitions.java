@@ -86,6 +86,16 @@ public final class Transitions {
                 sql, IDLE_TIMEOUT, "outbox_shard WHERE channel = ? AND shard = ?", shard.channel(), shard.shard());
     }
 
+    /** The shard's version, which changes with its blocked aggregates and with {@link #announceRepair}. */
+    long version() throws SQLException {
+        return blocked.version();
+    }
+
+    /** Makes a relay that is settling without the shard's lock check the content of its events again. */
+    public void announceRepair() throws SQLException {
+        blocked.announce();
+    }
+
     /** Whether settling an outcome needs the shard's lock. */
     static boolean needsLock(Outcome outcome) {
         return !outcome.failed().isEmpty()

@@ -30,7 +30,7 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.junit.jupiter.api.Test;
 
 /** Events behind the backlog of busy aggregates are published early, and never before their predecessors. */
-abstract class FairnessContract extends PipelinedAcksContract {
+abstract class FairnessContract extends RepairInFlightContract {
 
     private final Map<String, Long> sequences = new HashMap<>();
     private final List<Event> skipped = new ArrayList<>();

@@ -77,7 +77,7 @@ abstract class PipelinedAcksContract extends LongQueueContract {
     }
 
     /** Starts at sequence 2. */
-    private List<Claimed> inFlight(int last) throws SQLException {
+    List<Claimed> inFlight(int last) throws SQLException {
         Event poison = queue("a", last);
         operations.discard(poison.id(), WHY);
         Claim claim = claim(20);
