@@ -48,8 +48,8 @@ import java.lang.annotation.Target;
  * <p><b>Acknowledgment.</b> An {@code @Incoming} method either has a payload as its parameter and returns nothing; the
  * connector acknowledges when it has returned, which is after the commit. Or it has a {@code Message} and returns a
  * {@code CompletionStage}, which must be complete when the method returns, since nothing that happens later is part of
- * the transaction; the outbox acknowledges the message after the commit, or rejects it with what was thrown, and
- * whatever the method itself says to the message counts for nothing. Such a method cannot have {@code @Transactional} or
+ * the transaction; the outbox acks the message after the commit. If the method throws, returns a failed stage or nacks the
+ * message, the transaction is rolled back and the message is nacked; the method's own ack has no effect. Such a method cannot have {@code @Transactional} or
  * {@code @Retry}, which would come too late. {@code @Acknowledgment(PRE_PROCESSING)} and
  * {@code NONE} are refused, and so is {@code @Outgoing}: what such a method returns is not part of the transaction; fire
  * an {@link Outboxed} event. A method that is not {@code @Incoming} returns nothing or an {@code Optional}, which is

@@ -48,6 +48,12 @@ public @interface Outboxed {
     String SUBTYPE_HEADER = "outbox_subtype";
 
     /**
+     * The message header that lists the classes and interfaces between an event's class and the marked type, if there are
+     * any. They are named as in {@link #SUBTYPE_HEADER}, and separated by commas.
+     */
+    String SUPERTYPES_HEADER = "outbox_supertypes";
+
+    /**
      * The kind of thing that the event is about, such as {@code "order"}. Together with the {@link AggregateId} it
      * names one aggregate, whose events keep their order.
      *

@@ -39,4 +39,11 @@ public interface ConsumerSupport {
      * @param consumer the name in {@code @Idempotent}
      */
     void failed(String consumer);
+
+    /**
+     * Rolls back a transaction that a consumer has left on this thread.
+     *
+     * @return whether there was one
+     */
+    boolean resetTransaction();
 }

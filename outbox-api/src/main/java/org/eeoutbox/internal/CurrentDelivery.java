@@ -7,28 +7,27 @@ import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Passes an event's metadata from the dispatcher to the {@code @Idempotent} interceptor, past the method's signature. */
+/**
+ * Passes a call from the dispatcher to the outbox's interceptors, past the method's signature.
+ *
+ * @param method the consumer
+ * @param metadata its event
+ * @param outcome collects how the call goes
+ */
 @NullMarked
-public final class CurrentDelivery {
+public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome outcome) {
 
-    private record Call(Method method, EventMetadata metadata) {}
-
-    private static final ThreadLocal<Call> CURRENT = new ThreadLocal<>();
-
-    private CurrentDelivery() {}
+    private static final ThreadLocal<CurrentDelivery> CURRENT = new ThreadLocal<>();
 
     /**
-     * Calls a consumer on this thread.
+     * Calls the consumer on this thread.
      *
-     * @param method the consumer
-     * @param metadata its event
      * @param invocation calls the method
      * @return the method's result
      * @throws Exception whatever the invocation throws
      */
-    public static @Nullable Object call(Method method, EventMetadata metadata, Callable<@Nullable Object> invocation)
-            throws Exception {
-        CURRENT.set(new Call(method, metadata));
+    public @Nullable Object call(Callable<@Nullable Object> invocation) throws Exception {
+        CURRENT.set(this);
         try {
             return invocation.call();
         } finally {
@@ -42,9 +41,7 @@ public final class CurrentDelivery {
      * @param method an intercepted method
      * @return empty unless the dispatcher is calling that very method on this thread
      */
-    public static Optional<EventMetadata> of(Method method) {
-        return Optional.ofNullable(CURRENT.get())
-                .filter(call -> call.method().equals(method))
-                .map(Call::metadata);
+    public static Optional<CurrentDelivery> of(Method method) {
+        return Optional.ofNullable(CURRENT.get()).filter(call -> call.method.equals(method));
     }
 }

@@ -7,11 +7,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.CallOutcome;
+import org.eeoutbox.internal.ConsumerSupport;
 import org.eeoutbox.internal.CurrentDelivery;
 import org.jspecify.annotations.Nullable;
 
@@ -38,28 +38,38 @@ record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bea
                 "is not a business method of its EJB. Make it public, and add it to the local interface if there is one");
     }
 
-    /** Returns when the consumer has finished. A dependent bean lives for this one call. */
-    void call(BeanManager beans, @Nullable Object payload, EventMetadata metadata) throws Exception {
-        CompletableFuture<Void> nack = new CompletableFuture<>();
-        Object argument = consumer.takesMessage() ? new DeliveredMessage(payload, nack) : payload;
-        Object[] arguments = Arrays.stream(target.getParameterTypes())
-                .map(type -> type == EventMetadata.class ? metadata : argument)
-                .toArray();
+    /** Returns if the call has succeeded, and leaves nothing of it on the thread. */
+    void call(BeanManager beans, ConsumerSupport support, @Nullable Object payload, CurrentDelivery delivery)
+            throws Exception {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        CallOutcome outcome = delivery.outcome();
+        // A dependent bean lives for this one call.
         CreationalContext<?> context = beans.createCreationalContext(bean);
         try {
             Object instance = beans.getReference(bean, view, context);
-            Object result = CurrentDelivery.call(consumer.method(), metadata, () -> target.invoke(instance, arguments));
-            if (result instanceof CompletionStage<?> stage) {
-                stage.toCompletableFuture().get();
+            Object result = delivery.call(() -> target.invoke(instance, arguments(payload, delivery)));
+            if (support.resetTransaction()) {
+                outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
+                        + " has left a transaction open, which was rolled back. Commit it before returning, or use"
+                        + " @Transactional."));
             }
-            if (nack.isDone()) {
-                nack.get();
-            }
-        } catch (InvocationTargetException | ExecutionException e) {
+            outcome.end(result, consumer.has("Fallback"));
+        } catch (InvocationTargetException e) {
+            support.resetTransaction();
             throw unwrap(e);
         } finally {
+            Thread.interrupted();
+            Thread.currentThread().setContextClassLoader(loader);
             context.release();
         }
+    }
+
+    private Object[] arguments(@Nullable Object payload, CurrentDelivery delivery) {
+        Object argument =
+                consumer.takesMessage() ? new DeliveredMessage(payload, consumer.name(), delivery.outcome()) : payload;
+        return Arrays.stream(target.getParameterTypes())
+                .map(type -> type == EventMetadata.class ? delivery.metadata() : argument)
+                .toArray();
     }
 
     /** Operators see the outermost exception, so it should be the consumer's own. */

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.Dispatched;
+import org.eeoutbox.internal.TransactionWatched;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
@@ -74,6 +75,9 @@ public final class ConsumerDiscovery {
                         new ConsumerMethod(javaClass, method.getAnnotated().getJavaMember(), incoming);
                 if (consumer.unsupported().isEmpty()) {
                     method.remove(IncomingSwitch::isIncoming).add(incoming.annotation());
+                    if (consumer.isInterceptable()) {
+                        method.add(new TransactionWatched.Literal());
+                    }
                 }
                 incoming.channels()
                         .forEach(channel -> methods.computeIfAbsent(channel, name -> new ArrayList<>())

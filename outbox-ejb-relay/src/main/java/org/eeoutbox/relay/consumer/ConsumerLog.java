@@ -33,7 +33,11 @@ public enum ConsumerLog {
     UNUSED_KEY(
             330,
             Level.WARNING,
-            "The key '%s' has no effect, since its channel has no typed consumer. Channels with typed consumers: %s.");
+            "The key '%s' has no effect, since its channel has no typed consumer. Channels with typed consumers: %s."),
+    LATE_NACK(
+            331,
+            Level.ERROR,
+            "The consumer %s nacked a message after its call had succeeded, so the event is not delivered again. Return a CompletionStage that completes with the work.");
 
     private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
     private static final int MAX_TEXT = 500;

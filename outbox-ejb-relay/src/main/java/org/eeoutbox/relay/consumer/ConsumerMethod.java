@@ -137,7 +137,14 @@ record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming
         return hidden == 0 ? Optional.empty() : Optional.of("is " + Modifier.toString(hidden) + ". Remove that");
     }
 
-    private boolean has(String annotation) {
+    /** Whether the container can put an interceptor around the method without failing the deployment. */
+    boolean isInterceptable() {
+        return !Modifier.isFinal(beanClass.getModifiers() | method.getModifiers())
+                && Arrays.stream(beanClass.getDeclaredConstructors())
+                        .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()));
+    }
+
+    boolean has(String annotation) {
         return Stream.of(method.getAnnotations(), method.getDeclaringClass().getAnnotations())
                 .flatMap(Arrays::stream)
                 .anyMatch(each -> each.annotationType().getSimpleName().equals(annotation));

@@ -4,17 +4,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.CallOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** What a consumer gets that takes a {@code Message}. A nack fails the delivery; success needs no ack. */
 final class DeliveredMessage implements Message<Object> {
 
     private final @Nullable Object payload;
-    private final CompletableFuture<Void> nack;
+    private final String consumer;
+    private final CallOutcome outcome;
 
-    DeliveredMessage(@Nullable Object payload, CompletableFuture<Void> nack) {
+    DeliveredMessage(@Nullable Object payload, String consumer, CallOutcome outcome) {
         this.payload = payload;
-        this.nack = nack;
+        this.consumer = consumer;
+        this.outcome = outcome;
     }
 
     @Override
@@ -22,11 +25,12 @@ final class DeliveredMessage implements Message<Object> {
         return payload;
     }
 
-    /** The stage fails, so that returning it rolls the inbox's transaction back. */
     @Override
     public CompletionStage<Void> nack(Throwable reason) {
-        nack.completeExceptionally(reason);
-        return nack;
+        if (!outcome.fail(reason)) {
+            ConsumerLog.LATE_NACK.log(null, consumer);
+        }
+        return CompletableFuture.completedStage(null);
     }
 
     @Override

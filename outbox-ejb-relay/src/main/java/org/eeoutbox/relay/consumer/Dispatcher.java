@@ -3,6 +3,8 @@ package org.eeoutbox.relay.consumer;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,8 +20,10 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.CallOutcome;
 import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.internal.CurrentDelivery;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.relay.engine.RedactedException;
@@ -98,13 +102,13 @@ public final class Dispatcher {
         Set<String> uninterested = idempotentNames(channel);
         Map<ConsumerBean, EventSelector.Choice> selected =
                 prepare(uninterested, () -> select(channel, event.metadata()));
-        Exception failure = null;
+        List<Throwable> failures = new ArrayList<>();
         for (var each : selected.entrySet()) {
             ConsumerMethod consumer = each.getKey().consumer();
             consumer.idempotentName().ifPresent(uninterested::remove);
             try {
                 deliver(each.getKey(), each.getValue(), event);
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
                 ConsumerLog.FAILED.limited(
                         limiter,
                         consumer.name(),
@@ -112,13 +116,21 @@ public final class Dispatcher {
                         consumer.name(),
                         event.metadata().attribute("id").orElse("without id"),
                         channel);
-                failure = failure == null ? e : failure;
+                failures.add(e);
             }
         }
-        if (failure != null) {
-            throw failure;
+        for (String name : uninterested) {
+            try {
+                support.skip(event.metadata(), name);
+            } catch (RuntimeException e) {
+                failures.add(e);
+            }
         }
-        uninterested.forEach(name -> support.skip(event.metadata(), name));
+        if (!failures.isEmpty() && failures.get(0) instanceof Error error) {
+            throw error;
+        } else if (!failures.isEmpty()) {
+            throw (Exception) failures.get(0);
+        }
     }
 
     /** Identifies the event in a connector's {@code Message} for the log. Never throws. */
@@ -158,7 +170,12 @@ public final class Dispatcher {
             Optional<Object> payload = prepare(
                     target.consumer().idempotentName().stream().toList(),
                     () -> Optional.ofNullable(decoder.decode(event, choice.javaType(), choice.version())));
-            target.call(beanManager, payload.orElse(null), event.metadata());
+            Method method = target.consumer().method();
+            target.call(
+                    beanManager,
+                    support,
+                    payload.orElse(null),
+                    new CurrentDelivery(method, event.metadata(), new CallOutcome(method)));
         } catch (Throwable e) {
             if (redaction.appliesTo(event.metadata(), e)) {
                 throw RedactedException.of(e);

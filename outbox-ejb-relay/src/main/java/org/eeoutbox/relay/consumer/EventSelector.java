@@ -1,18 +1,19 @@
 package org.eeoutbox.relay.consumer;
 
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Subtypes;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +29,24 @@ public record EventSelector(List<Choice> choices) {
 
         boolean matches(EventMetadata event) {
             return (type == null || type.equals(event.type()))
-                    && (subtype == null
-                            || event.header(Outboxed.SUBTYPE_HEADER)
-                                    .filter(subtype::equals)
-                                    .isPresent());
+                    && (subtype == null || Subtypes.of(event).contains(subtype));
         }
 
         boolean overlaps(Choice other) {
+            Class<?> own = ConsumerMethod.raw(javaType);
+            Class<?> others = ConsumerMethod.raw(other.javaType);
             return (type == null || other.type == null || type.equals(other.type))
-                    && (subtype == null || other.subtype == null || subtype.equals(other.subtype));
+                    && (subtype == null
+                            || other.subtype == null
+                            || subtype.equals(other.subtype)
+                            || own.isAssignableFrom(others)
+                            || others.isAssignableFrom(own));
+        }
+
+        private int depth() {
+            return subtype == null
+                    ? 0
+                    : EventClasses.hierarchy(ConsumerMethod.raw(javaType)).size();
         }
     }
 
@@ -59,13 +69,28 @@ public record EventSelector(List<Choice> choices) {
 
     private static List<Choice> choices(Type declared, Set<Class<?>> eventClasses, Config config) {
         Class<?> root = ConsumerMethod.raw(declared);
-        return Stream.concat(Stream.of(root), eventClasses.stream().filter(root::isAssignableFrom))
+        return Stream.of(Stream.of(root), eventClasses.stream(), nestmates(root))
+                .<Class<?>>flatMap(each -> each)
+                .filter(root::isAssignableFrom)
                 .flatMap(EventSelector::withPermitted)
                 .distinct()
                 .flatMap(each -> choice(each == root ? declared : each, config).stream())
-                .sorted(Comparator.comparing((Choice choice) -> choice.subtype == null)
+                .sorted(Comparator.comparing(Choice::depth, Comparator.reverseOrder())
                         .thenComparing(Choice::version, Comparator.reverseOrder()))
                 .toList();
+    }
+
+    /** The classes that are declared together with an event class, as far as a deserializer can create them. */
+    private static Stream<Class<?>> nestmates(Class<?> root) {
+        if (EventClasses.hierarchy(root).stream().noneMatch(each -> each.isAnnotationPresent(Outboxed.class))) {
+            return Stream.empty();
+        }
+        return Arrays.stream(root.getNestMembers())
+                .filter(each -> root.isAssignableFrom(each)
+                        && Modifier.isPublic(each.getModifiers())
+                        && !Modifier.isAbstract(each.getModifiers()))
+                .filter(each -> each.isRecord()
+                        || Arrays.stream(each.getConstructors()).anyMatch(creator -> creator.getParameterCount() == 0));
     }
 
     private static Stream<Class<?>> withPermitted(Class<?> type) {
@@ -85,7 +110,7 @@ public record EventSelector(List<Choice> choices) {
                 .flatMap(nearest -> declaredBy(nearest, config)
                         .map(found -> new Choice(
                                 found.type,
-                                nearest == actual ? null : subtypeName(nearest, actual),
+                                nearest == actual ? null : Subtypes.name(nearest, actual),
                                 found.version,
                                 javaType)));
     }
@@ -103,13 +128,6 @@ public record EventSelector(List<Choice> choices) {
         String mapping = MappedEvent.PREFIX + '"' + type.getName() + "\".";
         return reader.text(mapping + "type")
                 .map(name -> new Choice(name, null, reader.number(mapping + "version", 1, 1, Integer.MAX_VALUE), type));
-    }
-
-    /** The value of {@link Outboxed#SUBTYPE_HEADER}. */
-    private static String subtypeName(Class<?> marked, Class<?> subtype) {
-        return subtype.getName()
-                .replaceFirst("^" + Pattern.quote(marked.getPackageName() + "."), "")
-                .replace('$', '.');
     }
 
     /** Empty if the event is not one of these. */

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.consumer;
 import java.util.List;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.CallOutcome;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadProtector;
 
@@ -26,6 +27,7 @@ record Redaction(List<PayloadProtector> protectors) {
                 || (failure.getCause() == null
                         && (thrower.startsWith("org.eeoutbox.relay.consumer.")
                                 || thrower.startsWith("org.eeoutbox.jpa.inbox.")
+                                || thrower.equals(CallOutcome.class.getName())
                                 || failure.getClass().getPackageName().equals("org.eeoutbox.internal")));
     }
 }

@@ -168,6 +168,11 @@ class TypedConsumersTest {
 
         @Override
         public void failed(String consumer) {}
+
+        @Override
+        public boolean resetTransaction() {
+            return false;
+        }
     }
 
     private SeContainer container;

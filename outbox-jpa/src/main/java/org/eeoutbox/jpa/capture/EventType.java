@@ -9,6 +9,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Subtypes;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadSerializer;
@@ -133,17 +134,8 @@ record EventType(
             message.payload(payload);
         }
         Class<?> actual = event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
-        if (actual != eventClass && !actual.isAnonymousClass() && !actual.isSynthetic()) {
-            message.header(Outboxed.SUBTYPE_HEADER, subtypeName(actual));
-        }
+        Subtypes.headers(eventClass, actual).forEach(message::header);
         return message.build();
-    }
-
-    /** Relative to the marked type's package, so that it is short and yet differs for all subtypes. */
-    private String subtypeName(Class<?> subtype) {
-        String scope = eventClass.getPackageName() + ".";
-        String name = subtype.getName();
-        return (name.startsWith(scope) ? name.substring(scope.length()) : name).replace('$', '.');
     }
 
     private OutboxMessage.Builder about(String id) {

@@ -11,12 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import org.eeoutbox.EventMetadata;
+import java.util.function.Consumer;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.CallOutcome;
 import org.eeoutbox.internal.CurrentDelivery;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.spi.InboxCounts.Kind;
@@ -50,7 +49,7 @@ public class IdempotentInterceptor {
     @AroundInvoke
     Object once(InvocationContext call) throws Exception {
         outbox.awaitStart();
-        Optional<EventMetadata> dispatched = CurrentDelivery.of(call.getMethod());
+        Optional<CurrentDelivery> dispatched = CurrentDelivery.of(call.getMethod());
         if (dispatched.isPresent()) {
             return typed(call, dispatched.get());
         }
@@ -61,7 +60,7 @@ public class IdempotentInterceptor {
         Object[] arguments = call.getParameters();
         Object[] result = {call.getMethod().getReturnType() == Optional.class ? Optional.empty() : null};
         try {
-            inbox.process(prepare(call, method), method.consumer(), () -> result[0] = call.proceed());
+            inbox.process(prepare(call, method, reason -> {}), method.consumer(), () -> result[0] = call.proceed());
         } finally {
             // A retry starts from what the connector passed.
             call.setParameters(arguments);
@@ -70,25 +69,33 @@ public class IdempotentInterceptor {
     }
 
     /** The dispatcher acks after the outermost interceptor has returned, so any transaction will do. */
-    private Object typed(InvocationContext call, EventMetadata metadata) throws Exception {
-        Method method = call.getMethod();
-        String consumer = IdempotentMethod.consumerOf(method);
-        ReceivedEvent event;
+    private Object typed(InvocationContext call, CurrentDelivery delivery) throws Exception {
+        CallOutcome outcome = delivery.outcome();
         try {
-            event = Headers.read(metadata).orElseThrow(() -> IdempotentMethod.withoutId(method));
+            String consumer = IdempotentMethod.consumerOf(delivery.method());
+            inbox.process(identify(delivery, consumer), consumer, () -> outcome.requireCommittable(call.proceed()));
+            outcome.leaveInbox(null);
+        } catch (Exception | Error e) {
+            outcome.leaveInbox(e);
+            throw e;
+        }
+        return delivery.method().getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
+    }
+
+    private ReceivedEvent identify(CurrentDelivery delivery, String consumer) {
+        try {
+            return Headers.read(delivery.metadata()).orElseThrow(() -> IdempotentMethod.withoutId(delivery.method()));
         } catch (RuntimeException e) {
             deliveries.add(consumer, Kind.FAILED);
             throw e;
         }
-        inbox.process(event, consumer, () -> requireComplete(method, call.proceed()));
-        return method.getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
     }
 
     /** Identifies the event and sets the method's arguments. A failure here counts as the consumer's. */
-    private ReceivedEvent prepare(InvocationContext call, IdempotentMethod method) {
+    private ReceivedEvent prepare(InvocationContext call, IdempotentMethod method, Consumer<Throwable> nack) {
         try {
             IdempotentMethod.Delivery delivery = method.delivery(
-                    call.getParameters(), call.getTarget().getClass().getClassLoader());
+                    call.getParameters(), call.getTarget().getClass().getClassLoader(), nack);
             call.setParameters(delivery.arguments().toArray());
             return delivery.event();
         } catch (RuntimeException e) {
@@ -102,10 +109,11 @@ public class IdempotentInterceptor {
         Object[] arguments = call.getParameters();
         IncomingMessage message = IncomingMessage.of(method.carrier(arguments));
         try {
-            ReceivedEvent event = prepare(call, method);
+            CallOutcome outcome = new CallOutcome(call.getMethod());
+            ReceivedEvent event = prepare(call, method, outcome::fail);
             // Of a bean's own transaction, which ends after this, nobody would know in time whether it commits.
-            ownTransaction.apart(() ->
-                    inbox.process(event, method.consumer(), () -> requireComplete(call.getMethod(), call.proceed())));
+            ownTransaction.apart(
+                    () -> inbox.process(event, method.consumer(), () -> outcome.requireCommittable(call.proceed())));
         } catch (Throwable e) {
             // An error too: a message that hears nothing stays with the connector for ever.
             return message.reject(e);
@@ -113,21 +121,5 @@ public class IdempotentInterceptor {
             call.setParameters(arguments);
         }
         return message.acknowledge();
-    }
-
-    private static void requireComplete(Method method, Object result) throws Exception {
-        if (result instanceof CompletionStage<?> stage) {
-            CompletableFuture<?> future = stage.toCompletableFuture();
-            if (!future.isDone()) {
-                throw new OutboxConfigurationException("The @Idempotent method " + method
-                        + " has returned before its work was done, which its transaction does not wait for. Do the"
-                        + " work on the thread that calls it.");
-            }
-            try {
-                future.get();
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof Exception failure ? failure : e;
-            }
-        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.EventId;
@@ -244,7 +245,7 @@ final class IdempotentMethod {
     record Delivery(ReceivedEvent event, List<Object> arguments) {}
 
     /** Reads the event from all arguments: one that looks like headers may be the body. */
-    Delivery delivery(Object[] arguments, ClassLoader application) {
+    Delivery delivery(Object[] arguments, ClassLoader application, Consumer<Throwable> nack) {
         List<Object> passed = Arrays.asList(arguments.clone());
         if (method.getParameters()[carrier].isAnnotationPresent(EventId.class)) {
             Object id = Optional.ofNullable(carrier(arguments)).orElseThrow(this::withoutId);
@@ -255,7 +256,7 @@ final class IdempotentMethod {
         if (takesMessage()) {
             IncomingMessage message = IncomingMessage.of(carrier(arguments));
             carriers = message.carriers(application);
-            passed.set(carrier, message.withoutAcknowledgment(carriers, types[carrier]));
+            passed.set(carrier, message.withoutAcknowledgment(carriers, types[carrier], nack));
         } else {
             carriers = new Carriers(Arrays.stream(withHeaders).mapToObj(passed::get));
             for (int i = 0; i < arguments.length; i++) {

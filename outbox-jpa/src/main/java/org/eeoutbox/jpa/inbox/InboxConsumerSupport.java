@@ -21,11 +21,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     private final TransactionalInbox inbox;
     private final Deliveries deliveries;
+    private final ThreadTransaction transaction;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
 
     @Inject
-    InboxConsumerSupport(TransactionalInbox inbox, Deliveries deliveries) {
+    InboxConsumerSupport(TransactionalInbox inbox, Deliveries deliveries, ThreadTransaction transaction) {
+        this.transaction = transaction;
         this.inbox = inbox;
         this.deliveries = deliveries;
     }
@@ -48,5 +50,10 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public void failed(String consumer) {
         deliveries.add(consumer, InboxCounts.Kind.FAILED);
+    }
+
+    @Override
+    public boolean resetTransaction() {
+        return transaction.reset();
     }
 }

@@ -8,11 +8,11 @@ import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -29,14 +29,23 @@ record IncomingMessage(Message<?> message) {
 
     private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
-    /** What the methods that lead to the connector give instead; the last two are SmallRye's own. */
-    private static final Map<String, Object> SILENT = Map.of(
-            "ack", DONE,
-            "nack", DONE,
-            "getAck", (Supplier<CompletionStage<Void>>) () -> DONE,
-            "getNack", (Function<Throwable, CompletionStage<Void>>) reason -> DONE,
-            "getAckWithMetadata", (Function<Object, CompletionStage<Void>>) metadata -> DONE,
-            "getNackWithMetadata", (BiFunction<Throwable, Object, CompletionStage<Void>>) (reason, metadata) -> DONE);
+    /** What the methods that lead to the connector give instead; those with metadata are SmallRye's own. */
+    private static Object intercepted(String method, Object[] arguments, Consumer<Throwable> onNack) {
+        Function<Throwable, CompletionStage<Void>> nack = reason -> {
+            onNack.accept(reason);
+            return DONE;
+        };
+        return switch (method) {
+            case "ack" -> DONE;
+            case "nack" -> nack.apply((Throwable) arguments[0]);
+            case "getAck" -> (Supplier<CompletionStage<Void>>) () -> DONE;
+            case "getNack" -> nack;
+            case "getAckWithMetadata" -> (Function<Object, CompletionStage<Void>>) metadata -> DONE;
+            case "getNackWithMetadata" ->
+                (BiFunction<Throwable, Object, CompletionStage<Void>>) (reason, metadata) -> nack.apply(reason);
+            default -> null;
+        };
+    }
 
     static IncomingMessage of(Object message) {
         return new IncomingMessage((Message<?>) message);
@@ -89,16 +98,20 @@ record IncomingMessage(Message<?> message) {
         }
     }
 
-    /** The same message, but whatever is said to it does nothing, and its payload is that of binary mode. */
-    Object withoutAcknowledgment(Carriers carriers, Type declared) {
+    /** The same message with the payload of binary mode. An ack does nothing, and a nack goes to the caller. */
+    Object withoutAcknowledgment(Carriers carriers, Type declared, Consumer<Throwable> nack) {
         Object payload = carriers.toBinary(message.getPayload(), Reflection.payloadType(declared));
         Class<?>[] interfaces = EventClasses.hierarchy(message.getClass()).stream()
                 .filter(type -> type.isInterface() && Modifier.isPublic(type.getModifiers()))
                 .toArray(Class<?>[]::new);
         InvocationHandler handler = (proxy, method, arguments) -> {
-            Object silent = SILENT.get(method.getName());
+            Object silent = intercepted(method.getName(), arguments, nack);
             if (silent != null) {
                 return silent;
+            }
+            if (method.isDefault() && method.getName().matches("with[A-Z].*|addMetadata")) {
+                // A copy must not get the connector's own ack and nack.
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             try {
                 return method.getName().equals("getPayload") ? payload : method.invoke(message, arguments);

@@ -20,6 +20,7 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.InboxCounts.Kind;
+import org.eeoutbox.spi.OutboxStore.Outcome;
 
 /** The inbox of an application that has a persistence unit with the outbox. */
 @ApplicationScoped
@@ -191,7 +192,7 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private record Commit(Runnable after) implements Synchronization {
+    record Commit(Runnable after) implements Synchronization {
 
         @Override
         public void beforeCompletion() {}

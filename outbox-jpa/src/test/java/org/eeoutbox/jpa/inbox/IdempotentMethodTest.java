@@ -186,7 +186,7 @@ class IdempotentMethodTest {
 
     private static ReceivedEvent event(String name, Object[] arguments) {
         return of(Served.class, name)
-                .delivery(arguments, Served.class.getClassLoader())
+                .delivery(arguments, Served.class.getClassLoader(), reason -> {})
                 .event();
     }
 

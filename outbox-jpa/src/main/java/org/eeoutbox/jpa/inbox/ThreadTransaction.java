@@ -1,0 +1,69 @@
+package org.eeoutbox.jpa.inbox;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.UserTransaction;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The JTA transaction of a consumer's thread. Thread-safe. */
+@NullMarked
+@ApplicationScoped
+public class ThreadTransaction {
+
+    private static final System.Logger LOG = System.getLogger("org.eeoutbox.inbox");
+
+    @Resource
+    private TransactionSynchronizationRegistry registry;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    private Instance<UserTransaction> demarcations;
+
+    private volatile @Nullable UserTransaction demarcation;
+
+    /** For CDI. */
+    protected ThreadTransaction() {}
+
+    boolean exists() {
+        return registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
+    }
+
+    /** Does nothing if the transaction can no longer commit. */
+    void onCommit(Runnable action) {
+        if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+            registry.registerInterposedSynchronization(new TransactionalInbox.Commit(action));
+        }
+    }
+
+    void markForRollback() {
+        if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+            registry.setRollbackOnly();
+        }
+    }
+
+    /** Rolls back a transaction that a call has left, and returns whether there was one. Also resets the timeout. */
+    boolean reset() {
+        boolean left = exists();
+        try {
+            UserTransaction user = demarcation;
+            if (user == null) {
+                user = demarcations.get();
+                demarcation = user;
+            }
+            if (left) {
+                user.rollback();
+            }
+            user.setTransactionTimeout(0);
+        } catch (SystemException | RuntimeException e) {
+            // A transaction that stays fails each later call on this thread, so nothing is lost.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot reset the transaction of a consumer's thread.", e);
+        }
+        return left;
+    }
+}

@@ -1,0 +1,60 @@
+package org.eeoutbox.jpa.inbox;
+
+import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import java.io.Serializable;
+import java.util.concurrent.CompletionStage;
+import org.eeoutbox.internal.CallOutcome;
+import org.eeoutbox.internal.CurrentDelivery;
+import org.eeoutbox.internal.TransactionWatched;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the transaction that a container has begun around a typed consumer. Containers roll one back without an
+ * exception if it is merely marked, and commit it after a nack. Runs inside all other interceptors but the inbox's.
+ */
+@NullMarked
+@TransactionWatched
+@Interceptor
+@Priority(Interceptor.Priority.PLATFORM_AFTER + 90)
+public class TransactionWatch implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    private final ThreadTransaction transaction;
+
+    @Inject
+    TransactionWatch(ThreadTransaction transaction) {
+        this.transaction = transaction;
+    }
+
+    @AroundInvoke
+    @Nullable
+    Object watch(InvocationContext call) throws Exception {
+        CallOutcome outcome = CurrentDelivery.of(call.getMethod())
+                .map(CurrentDelivery::outcome)
+                .orElse(null);
+        if (outcome == null || !transaction.exists()) {
+            return call.proceed();
+        }
+        transaction.onCommit(outcome.enterTransaction());
+        boolean failed = false;
+        try {
+            Object result = call.proceed();
+            failed = result instanceof CompletionStage<?> stage
+                    && stage.toCompletableFuture().isCompletedExceptionally();
+            return result;
+        } catch (Error e) {
+            failed = true; // Payara would commit. An exception is left to the method's own rollback rules.
+            throw e;
+        } finally {
+            if (failed || outcome.failure().isPresent()) {
+                transaction.markForRollback();
+            }
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package org.eeoutbox.testing.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which consumers an event takes effect in. */
+@OutboxTest(beans = DispatchTest.App.class, config = "outbox.inbox.ledger.order=reject")
+public class DispatchTest {
+
+    public static class App {
+        @Outboxed(aggregate = "card", type = "card.event", channel = "cards")
+        public static class CardEvent {
+            @AggregateId
+            public String id = "1";
+        }
+
+        public static class Barred extends CardEvent {}
+
+        public static class BarredForFraud extends Barred {}
+
+        public static class Issued extends CardEvent {}
+
+        @ConsumedEvent(type = "paid")
+        public record Paid(int number) {}
+
+        @ConsumedEvent(type = "noted")
+        public record Noted(int number) {}
+
+        @ApplicationScoped
+        public static class Consumers {
+            @Incoming("cards")
+            @Idempotent("cards")
+            public void barred(Barred event) {
+                Effects.add(event.getClass().getSimpleName());
+            }
+
+            @Incoming("payments")
+            @Idempotent("ledger")
+            public void paid(Paid event) {
+                Effects.add("paid " + event.number());
+            }
+
+            @Incoming("payments")
+            @Idempotent("mailer")
+            public void noted(Noted event) {
+                throw new IllegalStateException("The mail server is down.");
+            }
+        }
+    }
+
+    @Inject
+    TestOutbox outbox;
+
+    @Inject
+    Event<App.CardEvent> cards;
+
+    @Inject
+    @Any
+    Instance<Object> beans;
+
+    @BeforeEach
+    void createTable() {
+        Effects.create();
+    }
+
+    @Test
+    void aConsumerOfAClassGetsItsSubclasses() {
+        outbox.inTransaction(() -> {
+            cards.fire(new App.Barred());
+            cards.fire(new App.Issued());
+            cards.fire(new App.BarredForFraud());
+            cards.fire(new App.Barred() {});
+            cards.fire(new BarredElsewhere());
+        });
+        outbox.relay();
+
+        assertThat(Effects.all()).containsExactly("Barred", "BarredForFraud", "Barred", "BarredForFraud");
+    }
+
+    /** Each event is dispatched once and then dropped, as with on-failure=skip. */
+    @Test
+    void oneConsumersFailureMakesNoGapForAnother() {
+        Dispatcher dispatcher = beans.select(ChannelExtension.class).get().dispatcher(beans);
+        long sequence = 0;
+        for (String type : List.of("paid", "noted", "paid", "paid")) {
+            sequence++;
+            OutboxMessage message = OutboxMessage.about("order", "1")
+                    .channel("payments")
+                    .type(type)
+                    .json("{\"number\":" + sequence + "}")
+                    .build();
+            OutboxEvent event = new OutboxEvent(
+                    UUID.randomUUID(),
+                    message,
+                    OptionalLong.of(sequence),
+                    OptionalLong.of(sequence - 1),
+                    Instant.EPOCH,
+                    0,
+                    sequence);
+            catchThrowable(() -> dispatcher.dispatch("payments", Envelope.of(event, "/shop")));
+        }
+
+        assertThat(Effects.all()).containsExactly("paid 1", "paid 3", "paid 4");
+    }
+}
