@@ -15,6 +15,8 @@
     <feature>persistence-3.1</feature>
     <feature>restfulWS-3.1</feature>
     <feature>servlet-6.0</feature>
+    <!-- Only for @Retry. -->
+    <feature>mpFaultTolerance-4.0</feature>
     <!-- Only for an application that follows the database's log. -->
     <feature>connectors-2.1</feature>
     <feature>mdb-4.0</feature>

@@ -65,6 +65,7 @@ public class ChannelExtension implements Extension {
     private static final boolean MESSAGING_IS_THERE = messagingIsThere();
 
     private final Set<Outboxed> events = new HashSet<>();
+    private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final ConsumerDiscovery consumers = new ConsumerDiscovery();
     private final ChannelUsers users = new ChannelUsers();
@@ -83,7 +84,8 @@ public class ChannelExtension implements Extension {
 
     void event(@Observes @WithAnnotations({Outboxed.class, Inject.class}) ProcessAnnotatedType<?> type) {
         for (Class<?> eventClass : EventClasses.shownBy(type.getAnnotatedType())) {
-            events.add(eventClass.getAnnotation(Outboxed.class));
+            boolean foreign = ApplicationLoader.isOfAnother(ChannelExtension.class, eventClass.getClassLoader());
+            (foreign ? eventsOfOtherWars : events).add(eventClass.getAnnotation(Outboxed.class));
         }
     }
 
@@ -188,6 +190,10 @@ public class ChannelExtension implements Extension {
     private Set<String> names() {
         Set<String> names = new TreeSet<>(Channels.configured(config));
         events.forEach(event -> names.add(Channels.of(event, config)));
+        eventsOfOtherWars.stream()
+                .map(event -> Channels.of(event, config))
+                .filter(routes::hasDestination)
+                .forEach(names::add);
         return names;
     }
 

@@ -92,6 +92,12 @@ public final class ConsumerRoutes {
         onFailure(channel);
     }
 
+    /** Whether this application has an outgoing connector for a channel, or consumers that no connector feeds. */
+    public boolean hasDestination(String channel) {
+        return hasConnector(outgoing(channel))
+                || (discovery.channels().contains(channel) && !hasConnector(incoming(channel)));
+    }
+
     /** Whether the relay delivers the channel in process. */
     public boolean isLocal(String channel) {
         return routes.get(channel) == Route.LOCAL;

@@ -52,7 +52,9 @@ public class InboxExtension implements Extension {
             @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) @WithAnnotations(Idempotent.class)
                     ProcessAnnotatedType<?> type) {
         AnnotatedType<?> annotated = type.getAnnotatedType();
-        if (annotated.isAnnotationPresent(Interceptor.class)) {
+        if (annotated.isAnnotationPresent(Interceptor.class)
+                || ApplicationLoader.isOfAnother(
+                        InboxExtension.class, annotated.getJavaClass().getClassLoader())) {
             return;
         }
         for (AnnotatedMethod<?> each : annotated.getMethods()) {
