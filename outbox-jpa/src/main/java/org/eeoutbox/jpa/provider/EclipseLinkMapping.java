@@ -38,7 +38,26 @@ final class EclipseLinkMapping {
         }
         entity.storeTimeInUtc(dialect);
         entity.insertInto(schema);
+        entity.keepOutOfSharedCache(session);
         return transaction -> true;
+    }
+
+    /** The shared cache mode ALL overrides the mapping file, but the relay deletes rows behind the provider's back. */
+    private void keepOutOfSharedCache(Object session) throws ReflectiveOperationException {
+        Class<?> type = descriptor.getClass();
+        Class<?> isolation = type.getMethod("getCacheIsolation").getReturnType();
+        call(
+                descriptor,
+                "setCacheIsolation",
+                isolation,
+                isolation.getField("ISOLATED").get(null));
+        // EclipseLink derives these two from the isolation when the unit starts.
+        call(
+                descriptor,
+                "setUnitOfWorkCacheIsolationLevel",
+                int.class,
+                type.getField("ISOLATE_CACHE_ALWAYS").get(null));
+        call(get(session, "getProject"), "setHasIsolatedClasses", boolean.class, true);
     }
 
     /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */

@@ -156,6 +156,33 @@ abstract class EntityContract extends GenerationContract {
     }
 
     @ParameterizedTest
+    @CsvSource({"ECLIPSELINK, ALL", "ECLIPSELINK, UNSPECIFIED", "HIBERNATE, ALL", "HIBERNATE, DISABLE_SELECTIVE"})
+    void aPublishedEventIsNotFoundWhateverTheSharedCacheMode(Provider provider, String mode) throws SQLException {
+        Map<String, String> settings = Map.of(
+                "jakarta.persistence.sharedCache.mode",
+                mode,
+                "hibernate.cache.region.factory_class",
+                MapRegionFactory.class.getName());
+        PendingEvent event = event(message("a"));
+        Map<String, Object> readOnly = Map.of("eclipselink.read-only", "true");
+        try (JpaApplication application = new JpaApplication(provider, owner(), settings, Mode.CREATE)) {
+            application.commit(event);
+            application.transaction(em -> assertThat(only(em, "id", event.id())).isNotNull());
+            application.transaction(em ->
+                    assertThat(em.find(EventRow.class, event.id(), readOnly)).isNotNull());
+
+            execute("DELETE FROM outbox_event");
+
+            application.transaction(em -> {
+                assertThat(em.find(EventRow.class, event.id())).isNull();
+                assertThat(em.find(EventRow.class, event.id(), readOnly)).isNull();
+                assertThat(em.getEntityManagerFactory().getCache().contains(EventRow.class, event.id()))
+                        .isFalse();
+            });
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource
     void anEventOfATenantCreatedAfterTheStartReachesTheRelay(Provider provider) {
         try (JpaApplication application = start(provider)) {
