@@ -78,7 +78,7 @@ final class DatabaseOptions {
             throw bad("--password-file " + passwordFile + " is missing or unreadable");
         }
         try {
-            return TextFile.decode(Files.readAllBytes(passwordFile))
+            return TextFile.readSecret("--password-file", passwordFile)
                     .lines()
                     .findFirst()
                     .orElse("");

@@ -1,7 +1,6 @@
 package org.eeoutbox.cli;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ final class KeyOptions {
         try {
             String keys = file == null
                     ? environment.getOrDefault("OUTBOX_PAYLOAD_KEYS", "")
-                    : TextFile.decode(Files.readAllBytes(file));
+                    : TextFile.readSecret("--keys-file", file);
             return keys.isBlank()
                     ? Optional.empty()
                     : Optional.of(AesGcmProtector.withKeys(keys.strip()

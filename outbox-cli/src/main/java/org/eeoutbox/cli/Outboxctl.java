@@ -88,10 +88,22 @@ public final class Outboxctl {
             System.exit(CommandLine.ExitCode.USAGE);
         }
         Drivers.disableLogging();
-        int exitCode = commandLine(System.getenv()).setOut(out).setErr(err).execute(args);
+        int exitCode;
+        try {
+            exitCode = commandLine(System.getenv()).setOut(out).setErr(err).execute(args);
+        } catch (OutOfMemoryError e) {
+            // Such as an argument file (@FILE), a password prompt that reads a large pipe, or a large stored payload.
+            err.println("outboxctl: the input or the result is too large: " + heapAdvice());
+            exitCode = FAULT;
+        }
         out.flush();
         err.flush();
         System.exit(exitCode);
+    }
+
+    static String heapAdvice() {
+        return "Java's heap is limited to " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB; raise that with -Xmx, for example JDK_JAVA_OPTIONS=-Xmx2g";
     }
 
     static CommandLine commandLine(Map<String, String> environment) {

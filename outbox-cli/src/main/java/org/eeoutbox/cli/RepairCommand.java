@@ -86,8 +86,12 @@ final class RepairCommand extends ChangeCommand {
         if (!payloadGiven && !headersGiven) {
             throw bad("nothing to repair; add --payload-file, --tombstone, --header or --no-headers");
         }
-        if (payload.file != null && !payload.file.toString().equals("-") && !Files.isReadable(payload.file)) {
-            throw bad("--payload-file " + payload.file + " is missing or unreadable");
+        if (payload.file != null && !payload.file.toString().equals("-")) {
+            if (!Files.isReadable(payload.file)) {
+                throw bad("--payload-file " + payload.file + " is missing or unreadable");
+            }
+            // A pipe has no length, and is checked while it is read.
+            checkSize(payload.file.toFile().length());
         }
         if (contentType != null && !payloadGiven) {
             throw bad("--content-type needs a new payload: add --payload-file or --tombstone");
@@ -96,7 +100,18 @@ final class RepairCommand extends ChangeCommand {
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        return report(report, List.of(operations.repair(id, repair(operations), intent)));
+        try {
+            return report(report, List.of(operations.repair(id, repair(operations), intent)));
+        } catch (OutOfMemoryError e) {
+            throw bad("the payload may have up to " + MAX_MIB + " MiB, and needs several times its size in memory: "
+                    + Outboxctl.heapAdvice());
+        }
+    }
+
+    private void checkSize(long bytes) {
+        if (bytes > MAX_MIB << 20) {
+            throw bad("the payload is larger than " + MAX_MIB + " MiB; send a reference to the data");
+        }
     }
 
     private Repair repair(OutboxOperations operations) {
@@ -122,9 +137,7 @@ final class RepairCommand extends ChangeCommand {
     private byte[] read() {
         try (InputStream in = payload.file.toString().equals("-") ? System.in : Files.newInputStream(payload.file)) {
             byte[] read = in.readNBytes((MAX_MIB << 20) + 1);
-            if (read.length > MAX_MIB << 20) {
-                throw bad("the payload is larger than " + MAX_MIB + " MiB; send a reference to the data");
-            }
+            checkSize(read.length);
             if (read.length == 0) {
                 throw bad(
                         "the new payload is empty; check the command that wrote it, or remove the payload with --tombstone");

@@ -2,15 +2,21 @@ package org.eeoutbox.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A copy of the jar, alone in a directory. */
 class RunnableJarIT {
@@ -62,10 +68,39 @@ class RunnableJarIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "300, --payload-file large, 2, larger than 256 MiB",
+        "300, --payload-file -, 2, 256 MiB",
+        "100, --payload-file large, 2, -Xmx",
+        "300, --no-headers --password-file large, 2, larger than 1 MiB",
+        "300, --payload-file @large, 70, -Xmx"
+    })
+    void inputThatDoesNotFitTheHeapIsRefusedWithoutAStackTrace(int mib, String options, int exitCode, String message)
+            throws IOException {
+        File large = directory.resolve("large").toFile();
+        try (RandomAccessFile sparse = new RandomAccessFile(large, "rw")) {
+            sparse.setLength((long) mib << 20);
+        }
+        InProcess.run(Map.of(), "schema", "migrate", "--url", "jdbc:h2:" + directory.resolve("shop"));
+        String repair = "repair " + new UUID(0, 1) + " --url jdbc:h2:./shop --reason r --yes " + options;
+        ProcessBuilder process = process(repair.split(" ")).redirectInput(large);
+        process.command().add(1, "-Xmx32m");
+
+        Answer answer = OutboxctlIT.answer(process, "");
+
+        assertThat(answer.err()).contains(message).doesNotContain("\tat ");
+        assertThat(answer.exitCode()).isEqualTo(exitCode);
+    }
+
     private Answer run(String... arguments) {
+        return OutboxctlIT.answer(process(arguments), "");
+    }
+
+    private ProcessBuilder process(String... arguments) {
         ProcessBuilder process = OutboxctlIT.process("", arguments).directory(directory.toFile());
         process.command().set(process.command().indexOf("-jar") + 1, "outboxctl.jar");
         process.environment().remove("OUTBOX_DRIVER");
-        return OutboxctlIT.answer(process, "");
+        return process;
     }
 }
