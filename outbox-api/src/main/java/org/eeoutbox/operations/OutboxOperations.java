@@ -128,8 +128,8 @@ public interface OutboxOperations {
     BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
-     * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In its
-     * audit rows, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
+     * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In the
+     * audit and in other events' errors, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
      * sent, or that an external reader finds in the WAL, may still arrive.
      *
      * <p>Works in short transactions. After a failure, call it again: the aggregate may be blocked until then. If the

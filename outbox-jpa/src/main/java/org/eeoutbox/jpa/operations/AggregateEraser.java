@@ -19,11 +19,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class AggregateEraser {
 
+    private static final String ONLY_MENTIONS = "The ID is redacted where other rows mention it. The aggregate has no"
+            + " rows of its own; if it should have some, check its channel and type.";
+
     private final Transactions transactions;
     private final Audit audit;
     private final Intent intent;
     private final AggregateKey aggregate;
     private final AggregateRows rows;
+    private final Mentions mentions;
     private final Map<String, Long> erased = new TreeMap<>();
 
     AggregateEraser(Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate) {
@@ -32,11 +36,14 @@ final class AggregateEraser {
         this.intent = intent;
         this.aggregate = aggregate;
         this.rows = new AggregateRows(aggregate);
+        this.mentions = new Mentions(transactions, aggregate);
     }
 
     Erasure run(boolean includeUnpublished) {
         EraserRole.require(transactions);
         Map<String, Long> found = count();
+        boolean hasRows = !found.isEmpty();
+        mentions.count().forEach((name, count) -> found.merge(name, count, Long::sum));
         if (found.isEmpty()) {
             return refuse("No table has data of this aggregate. Check its channel, type and id.", found);
         }
@@ -47,7 +54,7 @@ final class AggregateEraser {
                     found);
         }
         boolean floorInUse = isFloorInUse();
-        String success = "The aggregate is erased."
+        String success = (hasRows ? "The aggregate is erased." : ONLY_MENTIONS)
                 + (floorInUse || !found.containsKey(AggregateRows.COUNTER)
                         ? ""
                         : " If it returns, its sequence restarts at 1, so erase it in its consumers' databases too.");
@@ -57,7 +64,7 @@ final class AggregateEraser {
         record("Erasure started. Rows found: " + found);
         try {
             erase(includeUnpublished, floorInUse);
-            boolean done = count().isEmpty();
+            boolean done = count().isEmpty() && mentions.count().isEmpty();
             String explanation = done
                     ? success
                     : "The erasure is incomplete: the aggregate got new data meanwhile. Stop firing its events and erase it again.";
@@ -94,6 +101,7 @@ final class AggregateEraser {
         });
         repeat(AggregateRows.INBOX, session -> rows.eraseInbox(session.sql()));
         repeat(AggregateRows.AUDIT, session -> rows.redactAudit(session.sql()));
+        mentions.redact().forEach((name, count) -> erased.merge(name, count, Long::sum));
     }
 
     private void eraseShard(int shard, boolean includeUnpublished) {

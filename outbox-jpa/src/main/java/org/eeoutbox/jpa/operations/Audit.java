@@ -13,6 +13,8 @@ final class Audit {
 
     private static final int MAX_ACTOR = 255;
 
+    private static final String DISCARDED = " discarded it at ";
+
     private static final String INSERT = "INSERT INTO outbox_audit"
             + " (id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail)"
             + " VALUES (?, CURRENT_TIMESTAMP, ?, ?, ?, ?, ?, ?, ?, ?)";
@@ -28,12 +30,17 @@ final class Audit {
     /** Who discarded an event, when and why, as the end of a sentence; empty if nobody did or the audit has forgotten it. */
     static Optional<String> discarded(Sql sql, UUID eventId) throws SQLException {
         return sql.first(
-                row -> ": " + row.getString(1) + " discarded it at " + sql.instant(row, 2) + " (" + row.getString(3)
-                        + ")",
+                row -> ": " + row.getString(1) + DISCARDED + sql.instant(row, 2) + " (" + row.getString(3) + ")",
                 "SELECT actor, at, reason FROM outbox_audit WHERE event_id = ? AND at >= ? AND action = 'discard'"
                         + " AND detail NOT LIKE '" + Decision.NOTHING_DONE + "%' ORDER BY at DESC",
                 eventId,
                 Finder.earliest(eventId));
+    }
+
+    /** Where a detail begins to quote a reason from {@link #discarded}; its length if it quotes none. */
+    static int startOfQuote(String detail) {
+        int at = detail.indexOf(DISCARDED);
+        return at < 0 ? detail.length() : Math.max(at, detail.indexOf('(', at));
     }
 
     void about(Sql sql, String action, Intent intent, AggregateKey aggregate, UUID eventId, String detail)

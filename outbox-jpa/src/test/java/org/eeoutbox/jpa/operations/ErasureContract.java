@@ -2,17 +2,22 @@ package org.eeoutbox.jpa.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -21,8 +26,11 @@ import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.OutboxStore.Outcome;
@@ -83,6 +91,106 @@ abstract class ErasureContract extends FairnessContract {
                         "alice erase Request by [erased]",
                         "alice erase Request by [erased]");
         assertThat(eraser.erase(PERSON, true, WHY).explanation()).startsWith("No table has data");
+    }
+
+    @Test
+    void theIdIsRedactedWhereverAReasonOrAnErrorMentionsIt() throws SQLException {
+        Event poison = tables.quarantined(Event.of(ID, 2), "kind", "error");
+        tables.published(Event.of(ID, 1), TIME);
+        tables.quarantined(Event.of("other", 1), "kind", "No account for " + ID.toUpperCase(Locale.ROOT));
+        Event retried = tables.retry(Event.of("another", 1), null, 1);
+        tables.update("UPDATE outbox_waiting SET error = ? WHERE id = ?", "Duplicate of " + ID, retried.id());
+        Intent about = Intent.because("Complaint by " + ID);
+        operations.replay(
+                EventCriteria.in(EventState.PUBLISHED).aggregateId(ID).between(Instant.EPOCH, Instant.now()),
+                about,
+                progress -> {});
+        operations.discard(poison.id(), about);
+        assertThat(operations.republish(poison.id(), WHY).explanation()).contains(ID);
+        operations.pause("orders", about);
+        operations.release(new AggregateKey("orders", "order", "other"), about);
+        operations.release(new AggregateKey("orders", "misspelt", ID), WHY);
+
+        Erasure preview = eraser.erase(PERSON, true, WHY.asDryRun());
+        assertThat(preview.rows())
+                .containsEntry("outbox_audit", 6L)
+                .containsEntry("outbox_waiting.error", 1L)
+                .containsEntry("outbox_quarantine.error", 1L);
+        assertThat(eraser.erase(PERSON, true, WHY)).isEqualTo(preview);
+
+        assertThat(tables.everything())
+                .noneMatch(row -> row.toLowerCase(Locale.ROOT).contains("neil"));
+        assertThat(tables.rows("SELECT aggregateid, error FROM outbox_quarantine"))
+                .containsExactly("other No account for [erased]");
+        assertThat(tables.rows("SELECT aggregateid, reason FROM outbox_audit WHERE action = 'release'"))
+                .containsExactlyInAnyOrder("other Complaint by [erased]", "[erased] ticket 7");
+    }
+
+    @Test
+    void mentionsAreRedactedEvenIfTheAggregateHasNoRowsLeft() throws SQLException {
+        for (int i = 0; i < 101; i++) {
+            operations.pause("orders", Intent.because("Complaint by " + ID));
+        }
+        Erasure erasure = eraser.erase(PERSON, false, WHY);
+        assertThat(erasure.rows()).isEqualTo(Map.of("outbox_audit", 101L));
+        assertThat(erasure.explanation()).contains("check its channel and type");
+        assertThat(tables.everything()).noneMatch(row -> row.contains("neil"));
+    }
+
+    @Test
+    void aNumericIdSparesTicketsCountsTimesAndOtherAggregatesWithThatId() throws SQLException {
+        tables.published(Event.of("1", 1), TIME);
+        Event poison = tables.quarantined(Event.of("other", 1), "kind", "error");
+        Event invoice = tables.quarantined(Event.of("1", 1), "kind", "Invoice 1 is invalid");
+        tables.update("UPDATE outbox_quarantine SET aggregatetype = 'invoice' WHERE id = ?", invoice.id());
+        operations.repair(invoice.id(), Repair.tombstone(), Intent.because("Invoice 1"));
+        operations.discard(poison.id(), Intent.because("OPS-1: order 1 failed at 1:30 in version 2.1, like 11."));
+        operations.republish(poison.id(), WHY);
+
+        assertThat(eraser.erase(new AggregateKey("orders", "order", "1"), false, WHY)
+                        .done())
+                .isTrue();
+
+        String reason = "OPS-1: order [erased] failed at 1:30 in version 2.1, like 11.";
+        assertThat(tables.rows("SELECT reason, detail FROM outbox_audit WHERE action = 'discard'"))
+                .singleElement()
+                .asString()
+                .contains(reason, "with sequence 1 ");
+        assertThat(tables.rows("SELECT detail FROM outbox_audit WHERE action = 'republish'"))
+                .singleElement()
+                .asString()
+                .contains(reason);
+        assertThat(tables.rows("SELECT aggregateid, reason FROM outbox_audit WHERE action = 'repair'"))
+                .containsExactly("1 Invoice 1");
+        assertThat(tables.rows("SELECT error FROM outbox_quarantine")).containsExactly("Invoice 1 is invalid");
+    }
+
+    /** Otherwise the relay would send, or quarantine, what has been reported as erased. */
+    @Test
+    void anErasureWaitsForTheRelayThatHoldsTheShard() throws Exception {
+        tables.pending(Event.of("a", 1));
+        FutureTask<Erasure> erasure = new FutureTask<>(() -> eraser.erase(A, true, WHY));
+        try (Claim claim = claim(20)) {
+            new Thread(erasure).start();
+            // InnoDB refreshes its list of transactions only after 100 ms without a reader.
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(200))
+                    .until(() -> erasure.isDone() || count(lockWaits()) > 0);
+            assertThat(count("outbox_event")).isOne();
+            Failed nack = new Failed(claim.events().get(0), true, "kind", "error", Optional.empty(), true);
+            claim.settle(new Outcome(List.of(), List.of(nack)));
+        }
+        assertThat(erasure.get(1, TimeUnit.MINUTES).done()).isTrue();
+        assertThat(count("outbox_event") + count("outbox_quarantine") + count("outbox_blocked"))
+                .isZero();
+    }
+
+    private String lockWaits() {
+        return switch (schema.dialect().name()) {
+            case "h2" -> "information_schema.sessions WHERE blocker_id IS NOT NULL";
+            case "postgresql" -> "pg_stat_activity WHERE wait_event_type = 'Lock'";
+            default -> "information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'";
+        };
     }
 
     @Test

@@ -1,0 +1,155 @@
+package org.eeoutbox.jpa.operations;
+
+import static org.eeoutbox.jpa.operations.AggregateRows.AUDIT;
+import static org.eeoutbox.jpa.operations.AggregateRows.ERASED;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.operations.AggregateKey;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An aggregate's id in the free text of rows that are not its own: the reasons and details of the audit, and the errors of
+ * other aggregates' events. A row about another aggregate with the same id is left alone, since it means that one.
+ */
+@NullMarked
+final class Mentions {
+
+    private static final int PAGE = 100;
+    private static final String OF_OTHERS = "aggregateid <> ?";
+
+    /** The second part finds operations that were refused because the channel or the type was misspelt. */
+    private static final String IN_AUDIT =
+            "(aggregateid IS NULL OR " + OF_OTHERS + " OR event_id IS NULL AND (channel <> ? OR aggregatetype <> ?))";
+
+    /** The columns of a table that hold free text; {@code name} is its key in the counts. */
+    private record Source(String name, String table, List<String> columns, String condition, List<String> parameters) {}
+
+    private record Row(UUID id, List<@Nullable String> texts) {}
+
+    private final Transactions transactions;
+    private final String id;
+    private final boolean numeric;
+    private final Pattern mention;
+    private final List<Source> sources;
+
+    Mentions(Transactions transactions, AggregateKey aggregate) {
+        this.transactions = transactions;
+        this.id = aggregate.id();
+        this.numeric = id.matches("\\d+");
+        // A number is no mention within a ticket key such as OPS-17, a date, a time or a version.
+        String word = numeric ? "(?<!(?-i:[A-Z]{2})-|\\d[-.:])" + id + "(?![-.:]\\d)" : Pattern.quote(id);
+        this.mention = Pattern.compile(
+                Pattern.quote(ERASED) + "|(?<!\\p{Alnum})" + word + "(?!\\p{Alnum})",
+                Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+        List<String> key = List.of(id, aggregate.channel(), aggregate.type());
+        this.sources = List.of(
+                errorsOf(Place.WAITING),
+                errorsOf(Place.QUARANTINED),
+                new Source(AUDIT, AUDIT, List.of("aggregateid", "reason", "detail"), IN_AUDIT, key));
+    }
+
+    private Source errorsOf(Place place) {
+        return new Source(place.table() + ".error", place.table(), List.of("error"), OF_OTHERS, List.of(id));
+    }
+
+    /** The number of rows with a mention, without zeros. */
+    Map<String, Long> count() {
+        return visit(false);
+    }
+
+    /** Replaces the mentions, and returns the number of rows as {@link #count} does. */
+    Map<String, Long> redact() {
+        return visit(true);
+    }
+
+    private Map<String, Long> visit(boolean redact) {
+        Map<String, Long> counts = new TreeMap<>();
+        for (Source source : sources) {
+            List<Row> page = List.of();
+            do {
+                UUID after = page.isEmpty() ? null : page.get(page.size() - 1).id();
+                page = transactions.run(
+                        "find mentions of the aggregate", session -> page(session.sql(), source, after));
+                for (Row row : page) {
+                    Row redacted = redacted(source, row);
+                    if (!redacted.equals(row)) {
+                        counts.merge(source.name(), 1L, Long::sum);
+                        if (redact) {
+                            // One row per transaction cannot deadlock with a relay, so this needs no shard lock.
+                            transactions.run("erase the aggregate", session -> update(session.sql(), source, redacted));
+                        }
+                    }
+                }
+            } while (page.size() == PAGE);
+        }
+        return counts;
+    }
+
+    /** Candidates only. Databases differ in how they fold case, so they search for the id's longest ASCII word. */
+    private List<Row> page(Sql sql, Source source, @Nullable UUID after) throws SQLException {
+        String word = Pattern.compile("\\P{Alnum}+")
+                .splitAsStream(id)
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
+        List<Object> parameters = new ArrayList<>(source.parameters());
+        parameters.addAll(Collections.nCopies(source.columns().size(), "%" + word + "%"));
+        if (after != null) {
+            parameters.add(after);
+        }
+        String query = "SELECT id, " + String.join(", ", source.columns()) + " FROM " + source.table() + " WHERE "
+                + source.condition() + " AND (" + join(source, "LOWER(%s) LIKE LOWER(?)", " OR ") + ")"
+                + (after == null ? "" : " AND id > ?") + " ORDER BY id"
+                + sql.syntax().limit(PAGE);
+        Sql.Mapper<Row> mapper = row -> {
+            List<@Nullable String> texts = new ArrayList<>();
+            for (String column : source.columns()) {
+                texts.add(row.getString(column));
+            }
+            return new Row(sql.syntax().uuid(row, 1), texts);
+        };
+        return sql.list(mapper, query, parameters.toArray());
+    }
+
+    private Row redacted(Source source, Row row) {
+        List<@Nullable String> texts = new ArrayList<>();
+        boolean misspelt = source.table().equals(AUDIT) && id.equals(row.texts().get(0));
+        for (int i = 0; i < source.columns().size(); i++) {
+            String text = row.texts().get(i);
+            texts.add(text == null ? null : redacted(source.columns().get(i), text, misspelt));
+        }
+        return new Row(row.id(), texts);
+    }
+
+    private String redacted(String column, String text, boolean misspelt) {
+        if (column.equals("aggregateid")) {
+            return misspelt ? ERASED : text;
+        }
+        // The numbers in a detail are counts, sizes and sequences, except where it quotes a reason.
+        int from = column.equals("detail") && numeric && !misspelt ? Audit.startOfQuote(text) : 0;
+        return text.substring(0, from) + mention.matcher(text.substring(from)).replaceAll(ERASED);
+    }
+
+    private static int update(Sql sql, Source source, Row row) throws SQLException {
+        List<@Nullable Object> parameters = new ArrayList<>(row.texts());
+        parameters.add(row.id());
+        String update = "UPDATE " + source.table() + " SET " + join(source, "%s = ?", ", ") + " WHERE id = ?";
+        return sql.update(update, parameters.toArray());
+    }
+
+    private static String join(Source source, String template, String separator) {
+        return source.columns().stream()
+                .map(column -> template.replace("%s", column))
+                .collect(Collectors.joining(separator));
+    }
+}
