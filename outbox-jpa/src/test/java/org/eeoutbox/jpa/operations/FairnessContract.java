@@ -101,6 +101,43 @@ abstract class FairnessContract extends RepairInFlightContract {
         assertPublished("a", 4, 1L);
     }
 
+    /** Its second event is parked and returns to outbox_event, while the third stays there all the time. */
+    @Test
+    void anAggregateThatIsBlockedAfterTheScanOvertakesNothingWhenItsEventsReturn() throws SQLException {
+        OutboxStore relay = recordingRelay();
+        fire(1_500, i -> "busy");
+        fire(4, i -> "a");
+        publish(relay, 1, 1_000);
+        Claim claim = claim(relay, 2);
+        Claimed first = claim.events().get(1);
+        assertThat(first.event().message().aggregateId()).isEqualTo("a");
+        claim.settle(new Outcome(ack(claim.events().subList(0, 1)), List.of(retry(first))));
+        publish(relay, 2, 2);
+
+        operations.release(A, WHY);
+        publish(relay, 5, 2);
+        drain();
+        assertPublished("a", 4);
+    }
+
+    @Test
+    void anEventDoesNotOvertakeAPredecessorThatCommittedLateBelowTheScan() throws SQLException {
+        OutboxStore relay = recordingRelay();
+        try (Connection late = owner().getConnection()) {
+            late.setAutoCommit(false);
+            fire(late, 30, i -> "filler" + i);
+            fire(late, 1, i -> "late");
+            fire(1_500, i -> "busy");
+            publish(relay, 1, 1_000);
+            late.commit();
+        }
+        fire(1, i -> "late");
+        publish(relay, 5, 10);
+        assertThat(scans()).isEqualTo(1);
+        drain();
+        assertPublished("late", 2);
+    }
+
     @Test
     void aBacklogOfManyAggregatesIsNotScanned() throws SQLException {
         OutboxStore relay = recordingRelay();

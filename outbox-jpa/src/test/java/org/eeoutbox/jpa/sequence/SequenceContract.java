@@ -126,6 +126,24 @@ abstract class SequenceContract {
         consumer.accepts(1, producer.publish("é-7"));
     }
 
+    /** A pass raises the floor once, here for its first hundred counters. */
+    @Test
+    void aCounterAboveTheFloorIsKeptUntilTheFloorHasPassedIt() throws SQLException {
+        producer.publish(IntStream.range(0, 100).mapToObj(i -> "b" + i).toArray(String[]::new));
+        producer.publish("z");
+        long last = 1_000_000_050_000_005L;
+        sql.update("UPDATE outbox_aggregate SET last_sequence = ? WHERE aggregateid = 'z'", last);
+        sweep();
+        age();
+        producer.publish("a");
+        sweep();
+        assertThat(ids("outbox_aggregate")).containsExactly("a", "z");
+
+        expire();
+        assertThat(ids("outbox_aggregate")).isEmpty();
+        assertThat(producer.publish("z").get(0).sequence().orElseThrow()).isGreaterThan(last);
+    }
+
     @Test
     void expiryRemovesOnlyTheSkipMarkersThatNoEventNeeds() throws SQLException {
         consumer.accepts(3, producer.publish("held", "ended", "followed"));
