@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.UUID;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -70,27 +69,38 @@ class RunnableJarIT {
 
     @ParameterizedTest
     @CsvSource({
-        "300, --payload-file large, 2, larger than 256 MiB",
-        "300, --payload-file -, 2, 256 MiB",
-        "100, --payload-file large, 2, -Xmx",
-        "300, --no-headers --password-file large, 2, larger than 1 MiB",
-        "300, --payload-file @large, 70, -Xmx"
+        "300, --payload-file large, larger than 256 MiB",
+        "300, --payload-file -, 256 MiB",
+        "100, --payload-file large, -Xmx",
+        "300, --no-headers --password-file large, larger than 1 MiB"
     })
-    void inputThatDoesNotFitTheHeapIsRefusedWithoutAStackTrace(int mib, String options, int exitCode, String message)
-            throws IOException {
+    void inputThatDoesNotFitTheHeapIsRefused(int mib, String options, String message) throws IOException {
         File large = directory.resolve("large").toFile();
         try (RandomAccessFile sparse = new RandomAccessFile(large, "rw")) {
             sparse.setLength((long) mib << 20);
         }
-        InProcess.run(Map.of(), "schema", "migrate", "--url", "jdbc:h2:" + directory.resolve("shop"));
         String repair = "repair " + new UUID(0, 1) + " --url jdbc:h2:./shop --reason r --yes " + options;
-        ProcessBuilder process = process(repair.split(" ")).redirectInput(large);
-        process.command().add(1, "-Xmx32m");
+        ProcessBuilder process = withSmallHeap(repair.split(" ", -1)).redirectInput(large);
+        InProcess.run(process.environment(), "schema", "migrate", "--url", "jdbc:h2:" + directory.resolve("shop"));
 
         Answer answer = OutboxctlIT.answer(process, "");
 
         assertThat(answer.err()).contains(message).doesNotContain("\tat ");
-        assertThat(answer.exitCode()).isEqualTo(exitCode);
+        assertThat(answer.exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void anArgumentFileThatDoesNotFitTheHeapGivesNoStackTrace() throws IOException {
+        Files.writeString(directory.resolve("large"), "a".repeat(20 << 20));
+        Answer answer = OutboxctlIT.answer(withSmallHeap("repair", "@large"), "");
+        assertThat(answer.err()).contains("too large", "-Xmx").doesNotContain("\tat ");
+        assertThat(answer.exitCode()).isEqualTo(70);
+    }
+
+    private ProcessBuilder withSmallHeap(String... arguments) {
+        ProcessBuilder process = process(arguments);
+        process.command().add(1, "-Xmx32m");
+        return process;
     }
 
     private Answer run(String... arguments) {
