@@ -21,34 +21,63 @@ final class JmsClient {
 
     private final JmsSettings settings;
     private @Nullable Provider provider;
+    private @Nullable Transactions transactions;
+    private @Nullable Transactions logged;
     private @Nullable UserTransaction jta;
     private @Nullable Connection connection;
     private @Nullable Session session;
-    private boolean logged;
+    private boolean transacted;
 
     JmsClient(JmsSettings settings) {
         this.settings = settings;
     }
 
-    Session begin() throws Exception {
-        if (provider().isManaged()) {
-            UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
-            transaction.setTransactionTimeout(JTA_TIMEOUT_SECONDS);
-            transaction.begin();
-            jta = transaction;
+    /** Call it between transactions. It connects if the factory is pooled and has not been examined since a reset. */
+    Transactions transactions() throws Exception {
+        if (transactions == null) {
+            transactions = provider().isManaged() ? examinePool() : Transactions.LOCAL;
         }
-        return beginWithoutJta();
+        return transactions;
+    }
+
+    private Transactions examinePool() throws Exception {
+        beginJta();
+        try {
+            connection = provider().connect();
+            return Transactions.of(connection);
+        } finally {
+            rollBackAndDisconnect();
+        }
+    }
+
+    Session begin() throws Exception {
+        Transactions kind = transactions();
+        if (provider().isManaged()) {
+            beginJta();
+        }
+        return open(kind, kind == Transactions.LOCAL);
     }
 
     /** With a pooled factory, each send is then committed before it returns. */
-    Session beginWithoutJta() throws JMSException {
+    Session beginWithoutJta() throws Exception {
+        return open(transactions(), !provider().isManaged());
+    }
+
+    private void beginJta() throws Exception {
+        UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
+        transaction.setTransactionTimeout(JTA_TIMEOUT_SECONDS);
+        transaction.begin();
+        jta = transaction;
+    }
+
+    private Session open(Transactions kind, boolean local) throws JMSException {
         if (session == null) {
-            boolean local = !provider().isManaged();
             connection = provider().connect();
             session = connection.createSession(local, local ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
-            if (!logged) {
-                logged = true;
-                JmsLog.connected(settings, local ? "local" : "JTA");
+            transacted = local;
+            if (logged != kind) {
+                logged = kind;
+                JmsLog.connected(settings, kind.word());
             }
         }
         return session;
@@ -63,31 +92,49 @@ final class JmsClient {
     }
 
     void commit() throws Exception {
-        if (!provider().isManaged()) {
+        if (transacted) {
             Objects.requireNonNull(session).commit();
-            return;
         }
-        disconnect();
-        if (jta != null) {
-            jta.commit();
-            jta = null;
+        if (provider().isManaged()) {
+            disconnect();
+            if (jta != null) {
+                jta.commit();
+                jta = null;
+            }
         }
     }
 
     /** Rolls back and disconnects. The next transaction looks the factory up again, in case it was redeployed. */
     void reset() {
-        quietly(this::disconnect);
+        rollBackAndDisconnect();
+        provider = null;
+        transactions = null;
+    }
+
+    /**
+     * In this order: when a consumer closes, Artemis gives its prefetched messages and its groups to other consumers,
+     * which would overtake the messages that are still in the transaction.
+     */
+    private void rollBackAndDisconnect() {
+        boolean interrupted = Thread.interrupted(); // Otherwise the provider does not wait for the rollback.
+        if (transacted && session != null) {
+            quietly(session::rollback);
+        }
         if (jta != null) {
             quietly(jta::rollback);
         }
         jta = null;
-        provider = null;
+        quietly(this::disconnect);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void disconnect() throws JMSException {
         Connection open = connection;
         connection = null;
         session = null;
+        transacted = false;
         if (open != null) {
             open.close();
         }

@@ -7,7 +7,12 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
@@ -24,6 +29,9 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
 
     static final String NAME = "outbox-jms";
 
+    private static final int CHECK_SECONDS = 10;
+
+    private final List<JmsSettings> incoming = new CopyOnWriteArrayList<>();
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
     private final List<Receiver> waiting = new ArrayList<>();
     private boolean started;
@@ -46,6 +54,7 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         if (settings.destination.contains("{")) {
             throw settings.invalid(settings.destinationAttribute, "one queue or topic on an incoming channel");
         }
+        incoming.add(settings);
         return ReactiveStreams.<Message<?>>fromPublisher(subscriber -> {
             Receiver receiver = new Receiver(settings, subscriber);
             closers.add(receiver::close);
@@ -64,9 +73,37 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
     }
 
     synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE - 1) Startup event) {
+        requireTransactions();
         started = true;
         waiting.forEach(Receiver::start);
         waiting.clear();
+    }
+
+    /** JMS has no connect timeout, so the check gets a thread. Each receiver repeats it before it receives. */
+    private void requireTransactions() {
+        if (incoming.isEmpty()) {
+            return;
+        }
+        FutureTask<Optional<JmsSettings>> check = new FutureTask<>(
+                () -> incoming.stream().filter(JmsConnector::lacksTransactions).findFirst());
+        ServerThreads.factory().newThread(check).start();
+        try {
+            check.get(CHECK_SECONDS, TimeUnit.SECONDS).ifPresent(settings -> {
+                throw settings.withoutTransactions();
+            });
+        } catch (ExecutionException | TimeoutException unavailable) {
+            // An application starts without its broker.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean lacksTransactions(JmsSettings settings) {
+        try {
+            return new JmsClient(settings).transactions() == Transactions.NONE;
+        } catch (Exception reportedByTheReceiver) {
+            return false;
+        }
     }
 
     @PreDestroy

@@ -100,6 +100,13 @@ final class JmsSettings {
                 describe.apply(attribute) + " is " + given + "; it must be " + rule + ".");
     }
 
+    /** For an incoming channel whose factory has {@link Transactions#NONE}. */
+    OutboxConfigurationException withoutTransactions() {
+        return new OutboxConfigurationException(describe.apply("connection-factory") + " is '" + factory
+                + "', which has no transactions: it would ack each message before its consumer has run. Use a factory"
+                + " with XA or local transactions (on WildFly: transaction=xa, or allow-local-transactions=true).");
+    }
+
     private Map<String, String> naming() {
         Map<String, String> environment = new HashMap<>();
         value("initial-context-factory").ifPresent(name -> environment.put(Context.INITIAL_CONTEXT_FACTORY, name));

@@ -86,6 +86,9 @@ final class Receiver implements Subscription {
     /** Returns whether it has committed. */
     private boolean transaction() throws InterruptedException {
         try {
+            if (client.transactions() == Transactions.NONE) {
+                throw settings.withoutTransactions();
+            }
             MessageConsumer source = consumer(client.begin());
             jakarta.jms.Message next = source.receive(POLL_MILLIS);
             for (int count = 1; next != null; count++) {
