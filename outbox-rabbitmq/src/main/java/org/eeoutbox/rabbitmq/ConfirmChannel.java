@@ -1,6 +1,5 @@
 package org.eeoutbox.rabbitmq;
 
-import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
@@ -119,12 +118,7 @@ final class ConfirmChannel {
 
     /** The broker does not say which message made it close the channel. Only one that was alone gets the blame. */
     private void closed(ShutdownSignalException cause) {
-        Trouble trouble =
-                switch (Replies.channelError(cause)) {
-                    case AMQP.PRECONDITION_FAILED, AMQP.CONTENT_TOO_LARGE -> Trouble.PERMANENT;
-                    case AMQP.ACCESS_REFUSED -> Trouble.DESTINATION; // Topic permissions depend on the routing key.
-                    default -> Trouble.CHANNEL;
-                };
+        Trouble trouble = Replies.classify(cause);
         List<Send> sends;
         synchronized (this) {
             closed = true;

@@ -4,14 +4,31 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** Finds the broker's reply in the client's exceptions, whose outermost one often has no message. */
 final class Replies {
 
     private static final int MAX_CAUSES = 10;
 
+    /** The reply code 406 also covers refusals that depend on the broker's state, a policy or a plugin. */
+    private static final Pattern OF_MESSAGE =
+            Pattern.compile("PRECONDITION_FAILED - (message size \\d+ is larger|invalid message)");
+
     private Replies() {}
+
+    /** Whose fault it is that a publisher's channel has closed. */
+    static Trouble classify(Throwable failure) {
+        return switch (channelError(failure)) {
+            case AMQP.CONTENT_TOO_LARGE -> Trouble.PERMANENT;
+            case AMQP.PRECONDITION_FAILED ->
+                OF_MESSAGE.matcher(describe(failure)).lookingAt() ? Trouble.PERMANENT : Trouble.UNKNOWN;
+            case AMQP.ACCESS_REFUSED -> Trouble.DESTINATION; // Topic permissions depend on the routing key.
+            default -> Trouble.CHANNEL;
+        };
+    }
 
     /** The code with which the broker has closed a channel; 0 for any other failure. */
     static int channelError(Throwable failure) {

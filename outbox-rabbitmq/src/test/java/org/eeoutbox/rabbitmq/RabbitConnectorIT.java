@@ -124,6 +124,14 @@ class RabbitConnectorIT {
     }
 
     @Test
+    void aReservedHeaderIsTheEventsFault() throws Exception {
+        admin.createQueue("reserved", Map.of());
+        Publication event = Wiring.event("reserved", new byte[1], "CC");
+
+        assertThat(wiring.outgoing("reserved", TO_QUEUE).apply(event).join()).startsWith("PERMANENT");
+    }
+
+    @Test
     void aBlockedConnectionAcksNothingAndRecovers() throws Exception {
         admin.createQueue("alarm", Map.of());
         var out = wiring.outgoing("alarm", TO_QUEUE, "confirm-timeout=2s");

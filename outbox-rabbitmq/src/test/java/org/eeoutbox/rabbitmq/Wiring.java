@@ -31,12 +31,13 @@ final class Wiring implements AutoCloseable {
         this.uri = uri;
     }
 
-    static Publication event(String routingKey, byte[] payload) {
+    static Publication event(String routingKey, byte[] payload, String... headers) {
         OutboxMessage.Builder message = OutboxMessage.about("order", "1")
                 .type("order.placed")
                 .channel("orders")
                 .header("region", "é 漢")
                 .header("ce-id", "shadow");
+        Stream.of(headers).forEach(name -> message.header(name, "x"));
         Optional.ofNullable(payload).ifPresent(message::payload);
         return new Publication(
                 new OutboxEvent(

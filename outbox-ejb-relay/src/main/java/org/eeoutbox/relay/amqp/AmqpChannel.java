@@ -2,9 +2,11 @@ package org.eeoutbox.relay.amqp;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.qpid.proton.Proton;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.messaging.AmqpValue;
@@ -41,12 +43,21 @@ record AmqpChannel(ChannelAttributes channel, DestinationTemplate address, Durat
 
     private static final String REJECTED = "message rejected (REJECTED)";
 
-    /** Artemis reports a missing address with the condition "failed" and one of these two codes. */
-    private static final List<String> OF_BROKER =
-            List.of("amqp:resource-limit-exceeded", "amqp:unauthorized-access", "AMQ119002", "AMQ229203");
+    private static final Pattern CONDITION = Pattern.compile("condition=([^,}]+)");
 
-    /** RabbitMQ names no condition when a queue is full. */
-    private static final List<String> AMBIGUOUS = List.of("amqp:internal-error", "amqp:not-found", REJECTED + ": null");
+    /** The conditions that describe the message itself, and Artemis's code for one that its journal cannot hold. */
+    private static final Set<String> OF_EVENT =
+            Set.of("amqp:link:message-size-exceeded", "amqp:decode-error", "amqp:invalid-field", "AMQ149005");
+
+    /** The two codes are Artemis's for a missing address. */
+    private static final Set<String> OF_BROKER =
+            Set.of("amqp:resource-limit-exceeded", "amqp:unauthorized-access", "AMQ119002", "AMQ229203");
+
+    /** Usually about the address. RabbitMQ 4.3 gives the second while a queue is down. */
+    private static final Set<String> OF_ADDRESS = Set.of("amqp:not-found", "amqp:precondition-failed");
+
+    /** Artemis gives the condition "failed" for most exceptions, and puts its own code into the description. */
+    private static final Pattern ARTEMIS_CODE = Pattern.compile("condition=failed, description='.*?(AMQ\\d{6})");
 
     @Override
     public Message message(OutboxEvent event, CloudEventAttributes cloudEvent) {
@@ -86,14 +97,18 @@ record AmqpChannel(ChannelAttributes channel, DestinationTemplate address, Durat
         if (!failure.getClass().getName().startsWith("io.vertx.") || !text.startsWith(REJECTED)) {
             return Optional.empty();
         }
-        if (!address.isConstant()
-                && (text.contains("amqp:not-found") || OF_BROKER.stream().anyMatch(text::contains))) {
+        String reason = Stream.of(ARTEMIS_CODE, CONDITION)
+                .flatMap(pattern -> pattern.matcher(text).results())
+                .map(match -> match.group(1))
+                .findFirst()
+                .orElse("");
+        if (OF_EVENT.contains(reason)) {
+            return Optional.of(Trouble.PERMANENT);
+        }
+        if (!address.isConstant() && (OF_BROKER.contains(reason) || OF_ADDRESS.contains(reason))) {
             return Optional.of(Trouble.DESTINATION);
         }
-        if (OF_BROKER.stream().anyMatch(text::contains)) {
-            return Optional.of(Trouble.CHANNEL);
-        }
-        return Optional.of(AMBIGUOUS.stream().anyMatch(text::contains) ? Trouble.UNKNOWN : Trouble.PERMANENT);
+        return Optional.of(OF_BROKER.contains(reason) ? Trouble.CHANNEL : Trouble.UNKNOWN);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -49,7 +48,7 @@ final class KafkaFailures {
     private KafkaFailures() {}
 
     static Optional<Trouble> classify(Throwable failure) {
-        if (failure instanceof RecordTooLargeException || failure instanceof SerializationException) {
+        if (failure instanceof RecordTooLargeException) {
             return Optional.of(Trouble.PERMANENT);
         }
         // When a batch fails validation, only the text distinguishes bad timestamps, bad records and their neighbours.

@@ -40,7 +40,7 @@ class BrokerFailuresTest {
     static Stream<Arguments> failures() {
         return Stream.of(
                 Arguments.of(new RecordTooLargeException("2 MB"), Trouble.PERMANENT),
-                Arguments.of(new SerializationException("no"), Trouble.PERMANENT),
+                Arguments.of(new SerializationException("no"), Trouble.UNKNOWN),
                 Arguments.of(new TimeoutException("expiring records"), Trouble.CHANNEL),
                 Arguments.of(new NotEnoughReplicasException("1 of 2"), Trouble.CHANNEL),
                 Arguments.of(new UnknownTopicOrPartitionException("orders"), Trouble.CHANNEL),
@@ -52,7 +52,13 @@ class BrokerFailuresTest {
                 Arguments.of(new CancelledChannelException("orders"), Trouble.CHANNEL),
                 Arguments.of(new CompletionException(new RecordTooLargeException("2 MB")), Trouble.PERMANENT),
                 Arguments.of(new IllegalStateException("lost", new EOFException()), Trouble.CHANNEL),
-                Arguments.of(rejected("Error{condition=failed, description='no such messages'}"), Trouble.PERMANENT),
+                Arguments.of(rejected("Error{condition=failed, description='no such messages'}"), Trouble.UNKNOWN),
+                Arguments.of(rejected("Error{condition=failed, description='AMQ149005: Message'}"), Trouble.PERMANENT),
+                Arguments.of(rejected("Error{condition=failed, description='AMQ149000: I/O'}"), Trouble.UNKNOWN),
+                Arguments.of(rejected("Error{condition=amqp:precondition-failed}"), Trouble.UNKNOWN),
+                Arguments.of(rejected("Error{condition=amqp:resource-locked}"), Trouble.UNKNOWN),
+                Arguments.of(rejected("Error{condition=x, description='amqp:decode-error'}"), Trouble.UNKNOWN),
+                Arguments.of(rejected("Error{condition=amqp:decode-error}"), Trouble.PERMANENT),
                 Arguments.of(rejected("Error{condition=amqp:link:message-size-exceeded}"), Trouble.PERMANENT),
                 Arguments.of(rejected("Error{condition=amqp:resource-limit-exceeded}"), Trouble.CHANNEL),
                 Arguments.of(rejected("Error{condition=amqp:unauthorized-access}"), Trouble.CHANNEL),
@@ -80,6 +86,20 @@ class BrokerFailuresTest {
     void knowsWhoseFaultABrokersExceptionIs(Throwable cause, Trouble expected) {
         BrokerFailures broker = cause.getClass().getName().startsWith("io.vertx.") ? AMQP : KAFKA;
         assertThat(broker.classify(List.of(), ANY, cause)).isEqualTo(expected);
+    }
+
+    @Test
+    void aQueueThatIsDownPostponesOnlyTheEventsForItsAddress() {
+        BrokerFailures routed = new BrokerFailures(Configured.bound(
+                "mp.messaging.outgoing.orders.connector",
+                "smallrye-amqp",
+                "mp.messaging.outgoing.orders.use-anonymous-sender",
+                "true",
+                "mp.messaging.outgoing.orders.destination-template",
+                "/queues/{aggregateType}"));
+
+        assertThat(routed.classify(List.of(), ANY, rejected("Error{condition=amqp:precondition-failed}")))
+                .isEqualTo(Trouble.DESTINATION);
     }
 
     @Test

@@ -45,7 +45,7 @@ class AmqpChannelIT extends BrokerContract {
         broker = new ArtemisBroker(
                 System.getProperty("java.class.path"),
                 List.of(RejectingPlugin.class.getName()),
-                List.of("small", "rejecting", "neighbour", "unsettled", "undetected"));
+                List.of("small", "rejecting", "neighbour", "unsettled", "undetected", "unexplained"));
         client = AmqpClient.create(new AmqpClientOptions().setHost("127.0.0.1").setPort(broker.port()));
     }
 
@@ -112,6 +112,16 @@ class AmqpChannelIT extends BrokerContract {
                 .hasSize(detection ? 1 : sent);
     }
 
+    /** Artemis gives the same condition when its disk fails or it shuts down. */
+    @Test
+    void anUnexplainedRejectionOfEveryEventQuarantinesNothing() throws Exception {
+        append("unexplained", "a", new byte[1], "{\"refuse\":\"yes\"}");
+        start("unexplained");
+        pollUntil(() -> failures.size() >= 3 || !quarantined().isEmpty());
+
+        assertThat(quarantined()).isEmpty();
+    }
+
     /** The application's own channels, beside the outbox. */
     @Singleton
     public static class Neighbour {
@@ -175,11 +185,6 @@ class AmqpChannelIT extends BrokerContract {
     @Override
     protected void startBroker() {
         broker.start();
-    }
-
-    @Override
-    protected UUID appendRefused(String channel, String aggregate) throws SQLException {
-        return append(channel, aggregate, new byte[] {1}, "{\"refuse\":\"yes\"}");
     }
 
     /** Artemis stores a body of any size, but the headers must fit into its journal's buffer. */
