@@ -30,8 +30,13 @@ public final class RelayContainer {
                                 .withSources(new PropertiesConfigSource(settings, "test", ABOVE_PROPERTY_FILES))
                                 .build(),
                         loader);
+        return startAnother(moreBeans);
+    }
+
+    /** Starts a container with the configuration of the last {@link #start}, like a second node. */
+    public static SeContainer startAnother(Class<?>... moreBeans) {
         return SeContainerInitializer.newInstance()
-                .setClassLoader(new WithoutCapture(loader))
+                .setClassLoader(new WithoutCapture(Thread.currentThread().getContextClassLoader()))
                 .addBeanClasses(moreBeans)
                 .initialize();
     }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 class ContractsTest {
 
-    /** A binding that we ship has a contract with a real broker behind it, or the build fails. */
+    /** A binding that we ship has a contract with a real broker behind it, or the build fails. Two modules run their own. */
     @Test
     void everyKindOfConnectorHasAContract() {
         assertThat(ChannelReader.bindings())
-                .filteredOn(binding -> binding.getClass().getName().startsWith("org.eeoutbox."))
+                .filteredOn(binding -> binding.getClass().getName().matches("org.eeoutbox.(?!jms|rabbitmq).*"))
                 .isNotEmpty()
                 .allSatisfy(binding -> {
                     String name = binding.getClass().getSimpleName().replace("Binding", "ChannelIT");

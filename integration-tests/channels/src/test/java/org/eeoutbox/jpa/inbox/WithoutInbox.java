@@ -1,0 +1,26 @@
+package org.eeoutbox.jpa.inbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.inject.Produces;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
+
+/** Lets typed consumers run without a database: it reads messages as the inbox does, and does nothing else. */
+public class WithoutInbox {
+    @Produces
+    ConsumerSupport support() {
+        ClassLoader loader = getClass().getClassLoader();
+        return (ConsumerSupport) Proxy.newProxyInstance(
+                loader, new Class<?>[] {ConsumerSupport.class}, (self, method, arguments) -> switch (method.getName()) {
+                    case "read" -> IncomingMessage.of(arguments[0]).envelope(loader);
+                    case "fromJson" ->
+                        JsonbPayloadSerializer.reader()
+                                .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
+                    case "hashCode" -> System.identityHashCode(self);
+                    default -> method.getReturnType() == boolean.class ? false : null;
+                });
+    }
+}

@@ -1,0 +1,49 @@
+package org.eeoutbox.nodes;
+
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.jpa.inbox.WithoutInbox;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.delivery.ConsumerRuntime;
+import org.eeoutbox.testing.internal.RelayContainer;
+
+/** An application in Weld SE with one typed consumer, on the channel "steps". Several can run in one JVM. */
+final class Node implements AutoCloseable {
+
+    /** An aggregate's event, numbered from 1. */
+    public record Step(String aggregate, int number) {}
+
+    @Singleton
+    public static class Consumer {
+        volatile java.util.function.Consumer<Step> work;
+
+        @Incoming("steps")
+        public void on(Step step, EventMetadata unused) {
+            work.accept(step);
+        }
+    }
+
+    private final SeContainer container;
+
+    /** Only the first node applies the settings; the others share them. */
+    Node(boolean first, Map<String, String> settings, BiConsumer<Node, Step> work) {
+        Class<?>[] beans = {Consumer.class, WithoutInbox.class};
+        container = first ? RelayContainer.start(settings, beans) : RelayContainer.startAnother(beans);
+        container.select(Consumer.class).get().work = step -> work.accept(this, step);
+        container.select(ChannelExtension.class).get().subscribe(container, Thread::new);
+    }
+
+    /** Stops the consumers and then the connector, as an undeployment does. */
+    @Override
+    public void close() {
+        if (container.isRunning()) {
+            container.select(ConsumerRuntime.class).get().stop(Duration.ofSeconds(1), () -> {});
+            container.close();
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package org.eeoutbox.nodes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.nodes.Node.Step;
+import org.eeoutbox.testing.internal.RelayContainer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Two nodes consume one destination. An event's first successful call counts as its effect, as with the inbox. */
+abstract class TwoNodes {
+
+    static final String INCOMING = "mp.messaging.incoming.steps.";
+    private static final int STEPS = 8;
+    private static final Step THIRD = new Step("a", 3);
+
+    final String destination = "steps-" + UUID.randomUUID();
+    final Map<String, String> settings = new HashMap<>(Map.of(
+            "outbox.relay", "off",
+            "outbox.attempts.min-delay", "50ms",
+            "outbox.attempts.max-delay", "200ms"));
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final Set<Node> working = ConcurrentHashMap.newKeySet();
+    private final CopyOnWriteArrayList<Step> effects = new CopyOnWriteArrayList<>();
+    private final AtomicInteger failures = new AtomicInteger();
+
+    /** Creates {@link #destination}, and returns the attributes of a channel that reads it. */
+    abstract Map<String, String> createDestination() throws Exception;
+
+    /** Returns once the broker has stored the message. */
+    abstract void publish(String aggregate, Map<String, String> headers, byte[] payload) throws Exception;
+
+    /** Whether the docs promise that a nacked event comes again before its successors. */
+    boolean redeliversInOrder() {
+        return true;
+    }
+
+    /** Publishes events of new aggregates until each node has had one. */
+    void awaitSubscriptions() {
+        eventually().until(() -> {
+            publish(new Step(UUID.randomUUID().toString(), 1));
+            return working.size() == nodes.size();
+        });
+    }
+
+    @AfterEach
+    void stopNodes() {
+        nodes.forEach(Node::close);
+        RelayContainer.releaseConfig();
+    }
+
+    @Test
+    void aRetriedEventPrecedesItsSuccessors() throws Exception {
+        startNodes((node, step) -> failIf(step.equals(THIRD) && failures.get() < 3));
+        publishSteps("a");
+
+        assertInOrder("a");
+        assertThat(failures).hasValue(3);
+    }
+
+    @Test
+    void aNackedEventPrecedesItsSuccessors() throws Exception {
+        assumeTrue(redeliversInOrder());
+        settings.putAll(Map.of("outbox.attempts.max", "2", "outbox.consumer.steps.on-failure", "nack"));
+        startNodes((node, step) -> failIf(step.equals(THIRD) && failures.get() < 6));
+        publishSteps("a");
+
+        assertInOrder("a");
+        assertThat(failures).hasValue(6);
+    }
+
+    @Test
+    void theOtherNodeContinuesInOrderWhenOneStopsWhileItRetries() throws Exception {
+        AtomicReference<Node> failing = new AtomicReference<>();
+        startNodes((node, step) ->
+                failIf(step.equals(THIRD) && (failing.compareAndSet(null, node) || failing.get() == node)));
+        publishSteps("a");
+        eventually().until(() -> failures.get() >= 2);
+
+        failing.get().close();
+
+        assertInOrder("a");
+    }
+
+    private void startNodes(BiConsumer<Node, Step> work) throws Exception {
+        createDestination().forEach((name, value) -> settings.put(INCOMING + name, value));
+        for (int i = 0; i < 2; i++) {
+            nodes.add(new Node(i == 0, settings, (node, step) -> {
+                working.add(node);
+                work.accept(node, step);
+                effects.addIfAbsent(step);
+            }));
+        }
+        awaitSubscriptions();
+    }
+
+    private void failIf(boolean condition) {
+        if (condition) {
+            failures.incrementAndGet();
+            throw new IllegalStateException("The consumer fails.");
+        }
+    }
+
+    private void publishSteps(String aggregate) throws Exception {
+        for (int number = 1; number <= STEPS; number++) {
+            publish(new Step(aggregate, number));
+        }
+    }
+
+    private void publish(Step step) throws Exception {
+        publish(
+                step.aggregate(),
+                Map.of(
+                        "ce_specversion", "1.0",
+                        "ce_id", UUID.randomUUID().toString(),
+                        "ce_source", "/test",
+                        "ce_type", "step",
+                        "ce_aggregatetype", "thing",
+                        "ce_subject", step.aggregate()),
+                "{\"aggregate\":\"%s\",\"number\":%d}"
+                        .formatted(step.aggregate(), step.number())
+                        .getBytes(UTF_8));
+    }
+
+    private void assertInOrder(String aggregate) {
+        eventually().until(() -> numbers(aggregate).size() == STEPS);
+        assertThat(numbers(aggregate))
+                .isEqualTo(IntStream.rangeClosed(1, STEPS).boxed().toList());
+    }
+
+    private List<Integer> numbers(String aggregate) {
+        return effects.stream()
+                .filter(step -> step.aggregate().equals(aggregate))
+                .map(Step::number)
+                .toList();
+    }
+
+    static ConditionFactory eventually() {
+        return await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(100));
+    }
+}
