@@ -2,8 +2,10 @@ package org.eeoutbox;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,6 +51,42 @@ public interface EventMetadata {
      * @return empty if the event has none
      */
     Optional<String> header(String name);
+
+    /**
+     * Lists the CloudEvents attributes and extensions. Parking keeps only what this and {@link #headers} list.
+     *
+     * @return values by bare name; by default those of CloudEvents and of the outbox
+     */
+    default Map<String, String> attributes() {
+        Map<String, String> found = new TreeMap<>();
+        for (String name : List.of(
+                "specversion",
+                "id",
+                "source",
+                "type",
+                "time",
+                "subject",
+                "datacontenttype",
+                "dataschema",
+                "aggregatetype",
+                "schemaversion",
+                "partitionkey",
+                "channel",
+                "sequence",
+                "previoussequence")) {
+            attribute(name).ifPresent(value -> found.put(name, value));
+        }
+        return found;
+    }
+
+    /**
+     * Lists the headers, which may include those that carry attributes.
+     *
+     * @return values by exact name; empty by default
+     */
+    default Map<String, String> headers() {
+        return Map.of();
+    }
 
     /**
      * Identifies the event.

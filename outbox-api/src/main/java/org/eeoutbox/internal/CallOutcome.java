@@ -124,7 +124,13 @@ public final class CallOutcome {
         }
     }
 
-    private static void raise(@Nullable Throwable thrown) throws Exception {
+    /**
+     * Throws a failure of any class.
+     *
+     * @param thrown nothing happens if it is {@code null}
+     * @throws Exception the failure
+     */
+    public static void raise(@Nullable Throwable thrown) throws Exception {
         if (thrown instanceof Error error) {
             throw error;
         }

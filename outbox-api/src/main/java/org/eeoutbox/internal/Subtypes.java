@@ -67,4 +67,30 @@ public final class Subtypes {
                         event.header(Outboxed.SUPERTYPES_HEADER).stream().flatMap(names -> Stream.of(names.split(","))))
                 .toList();
     }
+
+    /**
+     * Finds out whether the application has a subtype, without loading it.
+     *
+     * @param marked the type that declares the event
+     * @param name as in the header
+     * @return whether there is a class file of that name
+     */
+    public static boolean exists(Class<?> marked, String name) {
+        if (!name.matches("[\\p{javaJavaIdentifierPart}.]{1,500}")) {
+            return false;
+        }
+        for (String full : List.of(marked.getPackageName() + "." + name, name)) {
+            // Each of the last dots may stand for a nested class.
+            StringBuilder path = new StringBuilder(full.replace('.', '/'));
+            for (int slash = path.length(); slash >= 0; slash = path.lastIndexOf("/")) {
+                if (slash < path.length()) {
+                    path.setCharAt(slash, '$');
+                }
+                if (marked.getResource("/" + path + ".class") != null) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
 }

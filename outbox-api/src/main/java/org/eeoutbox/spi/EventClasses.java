@@ -26,19 +26,31 @@ public final class EventClasses {
      * @return a new set of classes with {@link Outboxed}; often empty
      */
     public static Set<Class<?>> shownBy(AnnotatedType<?> type) {
+        Set<Class<?>> shown = new LinkedHashSet<>(Set.of(type.getJavaClass()));
+        firedBy(type).forEach(fired -> shown.addAll(hierarchy(fired)));
+        shown.removeIf(eventClass -> !eventClass.isAnnotationPresent(Outboxed.class));
+        return shown;
+    }
+
+    /**
+     * The classes that one type of the application injects as {@code Event<X>}, marked or not.
+     *
+     * @param type any type that the container has found
+     * @return a new set; often empty
+     */
+    public static Set<Class<?>> firedBy(AnnotatedType<?> type) {
         List<Annotated> places = new ArrayList<>(type.getFields());
         List<AnnotatedCallable<?>> callables = new ArrayList<>(type.getMethods());
         callables.addAll(type.getConstructors());
         callables.forEach(callable -> places.addAll(callable.getParameters()));
 
-        Set<Class<?>> shown = new LinkedHashSet<>(Set.of(type.getJavaClass()));
+        Set<Class<?>> fired = new LinkedHashSet<>();
         for (Annotated place : places) {
             if (place.getBaseType() instanceof ParameterizedType generic && generic.getRawType() == Event.class) {
-                shown.addAll(hierarchy(raw(generic.getActualTypeArguments()[0])));
+                fired.add(raw(generic.getActualTypeArguments()[0]));
             }
         }
-        shown.removeIf(eventClass -> !eventClass.isAnnotationPresent(Outboxed.class));
-        return shown;
+        return fired;
     }
 
     /**

@@ -21,7 +21,8 @@ public final class KnownKeys {
 
     /** Keys of one consumer. */
     private static final Pattern OF_CONSUMER =
-            Pattern.compile("outbox\\.(inbox\\..+\\.order|consumer\\..+\\.(unknown-types|on-failure))");
+            Pattern.compile("outbox\\.(inbox\\..+\\.order|consumer\\..+\\.(unknown-types|on-failure"
+                    + "|concurrency|slow-after|spare-threads|timeout))");
 
     /** What Kubernetes sets for a service whose name begins like our keys. */
     private static final Pattern OF_KUBERNETES =
@@ -30,7 +31,7 @@ public final class KnownKeys {
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
             Pattern.compile("OUTBOX_(CHANNEL_.+_(MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
-                    + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE))");
+                    + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE|CONCURRENCY|SLOW_AFTER|SPARE_THREADS|TIMEOUT))");
 
     private static final List<String> KEYS = List.of(
             "outbox.aggregate.retention",
@@ -50,7 +51,11 @@ public final class KnownKeys {
             "outbox.channel.<name>.on-quarantine",
             "outbox.channel.<name>.rollout",
             Channels.CHANNELS_KEY,
+            "outbox.consumer.<channel>.concurrency",
             "outbox.consumer.<channel>.on-failure",
+            "outbox.consumer.<channel>.slow-after",
+            "outbox.consumer.<channel>.spare-threads",
+            "outbox.consumer.<channel>.timeout",
             "outbox.consumer.<channel>.unknown-types",
             Channels.DEFAULT_CHANNEL_KEY,
             "outbox.external.publication",

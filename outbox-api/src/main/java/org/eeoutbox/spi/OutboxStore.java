@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
 
 /**
@@ -54,6 +56,27 @@ public interface OutboxStore {
      * @return how many of the published ones were still there
      */
     int settle(ShardId shard, Outcome outcome);
+
+    /**
+     * Whether this store knows reservations. If not, another relay may repeat a call that outlasts its claim.
+     *
+     * @return {@code false} by default
+     */
+    default boolean canReserve() {
+        return false;
+    }
+
+    /**
+     * Keeps other relays from events that are still being processed after their claim has ended, by postponing them again.
+     * {@link #settle} accepts their results although they have moved.
+     *
+     * @param shard where they are
+     * @param running postponements of the kind {@link Failed#RUNNING}
+     * @return the ids of the events that nobody has changed or removed meanwhile; by default all
+     */
+    default Set<UUID> reserve(ShardId shard, Collection<Failed> running) {
+        return running.stream().map(each -> each.claimed().event().id()).collect(Collectors.toSet());
+    }
 
     /**
      * The same store for a thread that claims and settles again and again. Between two calls it may keep what is costly
@@ -133,7 +156,14 @@ public interface OutboxStore {
      * @param hold whether the later events of its aggregate have to wait for it even in quarantine
      */
     record Failed(
-            Claimed claimed, boolean counts, String kind, String error, Optional<Duration> retryAfter, boolean hold) {}
+            Claimed claimed, boolean counts, String kind, String error, Optional<Duration> retryAfter, boolean hold) {
+
+        /** The kind that {@linkplain OutboxStore#reserve reserves} an event: it has not failed, but is still being processed. */
+        public static final String RUNNING = "running";
+
+        /** The kind of an event that has not failed, but waits for a deployment that knows its type. */
+        public static final String UNKNOWN_TYPE = "unknown-type";
+    }
 
     /**
      * What became of claimed events. Those that are in neither list stay as they are.

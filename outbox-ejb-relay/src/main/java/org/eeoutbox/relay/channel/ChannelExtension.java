@@ -17,16 +17,12 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -34,25 +30,18 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.MessagingDefaults;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerRoutes;
 import org.eeoutbox.relay.consumer.Dispatcher;
-import org.eeoutbox.relay.consumer.FailurePolicy;
-import org.eeoutbox.relay.delivery.ConsumerRuntime;
-import org.eeoutbox.relay.delivery.LocalChannel;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.Publisher;
-import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier;
-import org.eeoutbox.spi.KnownKeys;
-import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.BoundChannel;
 
@@ -71,13 +60,13 @@ public class ChannelExtension implements Extension {
     private final ChannelUsers users = new ChannelUsers();
     private final ConfigurationMaps maps = new ConfigurationMaps();
     private final MessagingDefaults defaults = new MessagingDefaults();
-    private final TreeMap<String, ChannelSettings> channels = new TreeMap<>();
+
     private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
     private RelayMode mode = RelayMode.POLLING;
     private Config config;
     private ConsumerRoutes routes;
-    private RelaySettings settings;
-    private Dispatcher dispatcher;
+    private OutboxChannels channels;
+    private ConsumerWiring wiring;
 
     /** For the container. */
     public ChannelExtension() {}
@@ -119,6 +108,8 @@ public class ChannelExtension implements Extension {
     void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
         routes = new ConsumerRoutes(consumers, config);
+        channels = new OutboxChannels(config);
+        wiring = new ConsumerWiring(routes, config);
         attempt(() -> {
             mode = RelayMode.of(config);
             routes.plan(names().stream()
@@ -131,19 +122,12 @@ public class ChannelExtension implements Extension {
             }
         });
         if (problems.isEmpty()) {
-            brokerChannels().forEach(channel -> Holders.addEmitter(discovery, channel.name()));
+            channels.ofBrokers().forEach(channel -> Holders.addEmitter(discovery, channel.name()));
             routes.subscriptions().forEach((channel, source) -> Holders.addStream(discovery, channel, source));
         }
     }
 
-    private List<ChannelSettings> brokerChannels() {
-        return channels.values().stream()
-                .filter(channel -> !isLocal(channel.name()))
-                .toList();
-    }
-
     private void read() {
-        ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
         Set<String> names = names();
         for (String channel : routes.onlyConsumed()) {
             if (names.remove(channel)) {
@@ -157,34 +141,7 @@ public class ChannelExtension implements Extension {
                             + " feature mpReactiveMessaging-3.0. If another server publishes, set '"
                             + RelayMode.KEY + "' to 'off'."));
         }
-        for (String channel : names) {
-            try {
-                users.refuseFor(channel);
-                channels.put(
-                        channel,
-                        isLocal(channel)
-                                ? new ChannelSettings(channel, "local", new LocalChannel())
-                                : reader.read(channel));
-            } catch (OutboxConfigurationException e) {
-                problems.add(e);
-            }
-        }
-        for (String key : new ConfigReader(config).keys()) {
-            if (KnownKeys.channelOf(key).filter(name -> !names.contains(name)).isPresent()
-                    && !KnownKeys.isGuessed(config, key)) {
-                RelayLog.CHANNEL_SETTING.log("The key '" + key
-                        + "' names no channel of the relay and has no effect; the channels are " + names + ".");
-            }
-        }
-        readSettings();
-    }
-
-    private void readSettings() {
-        Duration longestDelivery = channels.values().stream()
-                .map(ChannelSettings::deliveryTimeout)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-        settings = RelaySettings.read(config, channels.keySet(), longestDelivery);
+        channels.read(names, this::isLocal, users, problems::add);
     }
 
     private Set<String> names() {
@@ -230,13 +187,11 @@ public class ChannelExtension implements Extension {
     void validate(
             @Observes @Priority(Interceptor.Priority.APPLICATION) AfterDeploymentValidation event, BeanManager beans) {
         routes.configure(defaults, name -> maps.find(name, beans), mode == RelayMode.POLLING);
-        if (settings != null) {
-            ChannelReader reader = new ChannelReader(
-                    config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log, defaults.isActive());
-            channels.replaceAll((name, early) -> isLocal(name) ? early : reader.read(name));
-            brokerChannels().forEach(channel -> defaults.put(channel.properties(config)));
-            readSettings();
-        }
+        channels.complete(
+                new ChannelReader(
+                        config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log, defaults.isActive()),
+                routes.parkedChannels());
+        channels.ofBrokers().forEach(channel -> defaults.put(channel.properties(config)));
     }
 
     /** With the priority at which SmallRye's connectors close theirs, while Vert.x still runs. */
@@ -251,7 +206,7 @@ public class ChannelExtension implements Extension {
      * @return what its binding has returned
      */
     public BoundChannel bound(String channel) {
-        return channels.get(channel).bound();
+        return channels.bound(channel);
     }
 
     /**
@@ -269,7 +224,7 @@ public class ChannelExtension implements Extension {
      * @return their names, sorted; empty if the relay is off
      */
     public Set<String> channels() {
-        return Set.copyOf(channels.keySet());
+        return channels.names();
     }
 
     /**
@@ -278,7 +233,7 @@ public class ChannelExtension implements Extension {
      * @return empty if the relay is off
      */
     public Optional<RelaySettings> settings() {
-        return Optional.ofNullable(settings);
+        return channels.settings();
     }
 
     /**
@@ -288,36 +243,16 @@ public class ChannelExtension implements Extension {
      * @return a new publisher for the channels that have a connector
      */
     public Publisher publisher(Instance<Object> beans) {
-        Map<String, ChannelSender> byName = new HashMap<>();
-        brokerChannels().forEach(channel -> {
-            ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
-            byName.put(channel.name(), new ChannelSender(channel, settings.source(), beans, buffer));
-        });
-        senders.addAll(byName.values());
-        return new ChannelPublisher(byName);
+        ChannelPublisher publisher = channels.settings()
+                .map(settings -> ChannelPublisher.of(channels.ofBrokers(), settings, beans))
+                .orElse(new ChannelPublisher(Map.of()));
+        senders.addAll(publisher.senders().values());
+        return publisher;
     }
 
-    /** A new publisher for all channels, local ones included. {@link ConsumerRuntime} owns their threads. */
-    public Publisher publisher(Instance<Object> beans, OutboxStore store, WorkerThreads threads) {
-        Set<String> local = channels.keySet().stream().filter(this::isLocal).collect(Collectors.toSet());
-        if (local.isEmpty()) {
-            return publisher(beans);
-        }
-        var served = new ConsumerRuntime.LocalChannels(local, settings.relay().workers(), settings.source());
-        return beans.select(ConsumerRuntime.class)
-                .get()
-                .deliverLocally(served, publisher(beans), dispatcher(beans), store, threads);
-    }
-
-    /** Subscribes to the incoming channels of typed consumers. {@link ConsumerRuntime} owns their threads. */
-    public void subscribe(Instance<Object> beans, WorkerThreads threads) {
-        for (String channel : routes.subscriptions().keySet()) {
-            FailurePolicy policy =
-                    new FailurePolicy(RelaySettings.retry(new ConfigReader(config)), routes.onFailure(channel));
-            StreamHolder stream = beans.select(StreamHolder.class, new OutboxChannel.Literal(channel))
-                    .get();
-            beans.select(ConsumerRuntime.class).get().subscribe(channel, policy, stream, dispatcher(beans), threads);
-        }
+    /** Connects the application's typed consumers. */
+    public ConsumerWiring consumers() {
+        return wiring;
     }
 
     /** Whether a channel is delivered in process. */
@@ -326,11 +261,8 @@ public class ChannelExtension implements Extension {
     }
 
     /** The dispatcher for all typed and local consumers. */
-    public synchronized Dispatcher dispatcher(Instance<Object> beans) {
-        if (dispatcher == null) {
-            dispatcher = consumers.dispatcher(beans, config);
-        }
-        return dispatcher;
+    public Dispatcher dispatcher(Instance<Object> beans) {
+        return wiring.dispatcher(beans);
     }
 
     /**

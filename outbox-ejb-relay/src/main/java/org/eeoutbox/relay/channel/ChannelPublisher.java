@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.channel;
 
+import jakarta.enterprise.inject.Instance;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -8,6 +10,15 @@ import org.eeoutbox.relay.engine.Publisher;
 
 /** Routes events to the senders of their channels. Thread-safe. */
 record ChannelPublisher(Map<String, ChannelSender> senders) implements Publisher {
+
+    static ChannelPublisher of(List<ChannelSettings> channels, RelaySettings settings, Instance<Object> beans) {
+        Map<String, ChannelSender> senders = new HashMap<>();
+        for (ChannelSettings channel : channels) {
+            ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
+            senders.put(channel.name(), new ChannelSender(channel, settings.source(), beans, buffer));
+        }
+        return new ChannelPublisher(senders);
+    }
 
     @Override
     public CompletionStage<Void> publish(OutboxEvent event) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Parking;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
 
@@ -116,7 +117,7 @@ public record RelaySettings(
         for (String channel : channels) {
             String prefix = "outbox.channel." + channel;
             RelayConfig.Policy policy = new RelayConfig.Policy(
-                    skips(settings, prefix + ".on-quarantine"),
+                    skips(settings, channel),
                     settings.isOff(prefix + ".max-rate") ? 0 : settings.number(prefix + ".max-rate", 0, 1, 1_000_000),
                     settings.number(prefix + ".rollout", 100, 0, 100));
             if (!policy.equals(RelayConfig.Policy.DEFAULT)) {
@@ -126,7 +127,13 @@ public record RelaySettings(
         return policies;
     }
 
-    private static boolean skips(ConfigReader settings, String key) {
+    /** A consumer's parked events follow the setting of their channel, unless they have their own. */
+    private static boolean skips(ConfigReader settings, String channel) {
+        String key = "outbox.channel." + channel + ".on-quarantine";
+        int separator = channel.indexOf(Parking.SEPARATOR);
+        if (separator > 0 && settings.text(key).isEmpty()) {
+            return skips(settings, channel.substring(0, separator));
+        }
         String rule = "'hold' (later events of the aggregate wait) or 'skip' (they are published)";
         return settings.choice(key, OnQuarantine.HOLD, rule) == OnQuarantine.SKIP;
     }
@@ -144,7 +151,7 @@ public record RelaySettings(
         return timeout;
     }
 
-    private static String source(ConfigReader settings) {
+    static String source(ConfigReader settings) {
         String source = settings.text(SOURCE_KEY).orElse(DEFAULT_SOURCE);
         try {
             return new URI(source).toASCIIString();

@@ -53,7 +53,7 @@ record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bea
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"
                         + " @Transactional."));
             }
-            outcome.end(result, consumer.has("Fallback"));
+            outcome.end(result, consumer.signature().hasFaultTolerance("Fallback"));
         } catch (InvocationTargetException e) {
             support.resetTransaction();
             throw unwrap(e);

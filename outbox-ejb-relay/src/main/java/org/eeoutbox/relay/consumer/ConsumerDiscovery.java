@@ -2,7 +2,6 @@ package org.eeoutbox.relay.consumer;
 
 import static java.util.Objects.requireNonNull;
 
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +26,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ConsumerSignature;
 import org.eeoutbox.internal.Dispatched;
 import org.eeoutbox.internal.TransactionWatched;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -51,7 +53,7 @@ public final class ConsumerDiscovery {
     private final Map<String, List<ConsumerBean>> consumers = new TreeMap<>();
     private final Set<Class<?>> eventClasses = new HashSet<>();
     private final Set<Class<?>> fired = new HashSet<>();
-    private final Set<String> local = new HashSet<>();
+    private final Set<Class<?>> firedAs = new HashSet<>();
     private boolean customized;
     private boolean assigned;
 
@@ -62,7 +64,12 @@ public final class ConsumerDiscovery {
         Set<Class<?>> shown = EventClasses.shownBy(type);
         eventClasses.addAll(shown);
         shown.stream().filter(each -> each != javaClass).forEach(fired::add);
-        customized |= !OF_SERVER.matcher(javaClass.getName()).lookingAt() && mayConvertPayloads(type);
+        if (!OF_SERVER.matcher(javaClass.getName()).lookingAt()) {
+            customized |= mayConvertPayloads(type);
+            EventClasses.firedBy(type).stream()
+                    .filter(each -> each != Object.class)
+                    .forEach(firedAs::add);
+        }
         if (Modifier.isAbstract(javaClass.getModifiers())
                 || type.getMethods().stream()
                         .allMatch(method -> incoming(method).isEmpty())
@@ -74,7 +81,7 @@ public final class ConsumerDiscovery {
                 ConsumerMethod consumer =
                         new ConsumerMethod(javaClass, method.getAnnotated().getJavaMember(), incoming);
                 if (consumer.unsupported().isEmpty()) {
-                    method.remove(IncomingSwitch::isIncoming).add(incoming.annotation());
+                    method.remove(ConsumerSignature::isIncoming).add(incoming.annotation());
                     if (consumer.isInterceptable()) {
                         method.add(new TransactionWatched.Literal());
                     }
@@ -88,7 +95,7 @@ public final class ConsumerDiscovery {
 
     private static Optional<Annotation> incoming(AnnotatedMethod<?> method) {
         return method.getAnnotations().stream()
-                .filter(IncomingSwitch::isIncoming)
+                .filter(ConsumerSignature::isIncoming)
                 .findFirst();
     }
 
@@ -129,7 +136,7 @@ public final class ConsumerDiscovery {
 
     /** Hides the methods of these channels from Reactive Messaging. */
     synchronized void takeOver(Set<String> channels, Predicate<String> isLocal, Config config) {
-        channels.stream().filter(isLocal).forEach(local::add);
+
         for (String channel : channels) {
             consumers.put(channel, new ArrayList<>());
             for (ConsumerMethod method : methodsOf(channel)) {
@@ -141,7 +148,7 @@ public final class ConsumerDiscovery {
                     throw method.problem("reads a channel of the outbox and another one. Write a method for each");
                 }
                 EventSelector selector = EventSelector.of(method, eventClasses, config);
-                if (local.containsAll(method.incoming().channels())) {
+                if (method.incoming().channels().stream().allMatch(isLocal)) {
                     RouteChecks.requireEvents(method, selector, eventClasses, config);
                 }
                 takenOver.put(method, selector);
@@ -228,9 +235,23 @@ public final class ConsumerDiscovery {
                 + "." + channel;
     }
 
-    /** Creates a dispatcher, once the deployment is valid. */
-    public synchronized Dispatcher dispatcher(Instance<Object> beans, Config config) {
-        return new Dispatcher(new TreeMap<>(consumers), Set.copyOf(local), beans, config);
+    synchronized boolean isGroupOfClass(String channel) {
+        return methodsOf(channel).stream()
+                .allMatch(each -> each.idempotentName().isEmpty());
+    }
+
+    /** A channel's methods by the name of their consumer, in the order in which they are called. */
+    synchronized Map<String, List<ConsumerBean>> consumers(String channel) {
+        return consumers.getOrDefault(channel, List.of()).stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.consumer().consumerName(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** The marked classes that fit one of the application's injected {@code Event}s. */
+    synchronized Set<Class<?>> firedClasses() {
+        return eventClasses.stream()
+                .filter(type -> fired.contains(type) || firedAs.stream().anyMatch(each -> each.isAssignableFrom(type)))
+                .collect(Collectors.toSet());
     }
 
     synchronized List<ConsumerMethod> methodsOf(String channel) {

@@ -2,7 +2,9 @@ package org.eeoutbox.relay.consumer;
 
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.eeoutbox.internal.LogLimiter;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,7 @@ public enum ConsumerLog {
     POOL_EXHAUSTED(
             326,
             Level.WARNING,
-            "Local delivery on channel '%s' is waiting for a database connection. The pool needs two for each of 'outbox.relay.workers'."),
+            "Local delivery on channel '%s' is waiting for a database connection. The pool needs one for each of 'outbox.relay.workers', and one for each concurrent call."),
     ONLY_CONSUMED(
             327,
             Level.INFO,
@@ -29,7 +31,7 @@ public enum ConsumerLog {
     UNDELIVERED(
             329,
             Level.WARNING,
-            "Skipped event %s on the local channel '%s', so nobody receives it: no consumer takes its type, '%s'. Add one, or set 'outbox.consumer.%2$s.unknown-types' to 'fail' to keep such events."),
+            "Skipped event %s on the local channel '%s', so nobody receives it: no consumer takes its type, '%s'. Add one, or set 'outbox.consumer.%2$s.unknown-types' to 'keep' if another application consumes it."),
     UNUSED_KEY(
             330,
             Level.WARNING,
@@ -37,7 +39,28 @@ public enum ConsumerLog {
     LATE_NACK(
             331,
             Level.ERROR,
-            "The consumer %s nacked a message after its call had succeeded, so the event is not delivered again. Return a CompletionStage that completes with the work.");
+            "The consumer %s nacked a message after its call had succeeded, so the event is not delivered again. Return a CompletionStage that completes with the work."),
+    SLOW(
+            332,
+            Level.WARNING,
+            "The consumer %s has been running for %s s with event %s of channel '%s', at %s. If it hangs, set '%s'."),
+    UNCLAIMED(
+            333,
+            Level.WARNING,
+            "Event %s on the local channel '%s' waits for a deployment that knows it, and so do the later events of its aggregate. %s Deploy its consumer, discard it, or set 'outbox.consumer.%2$s.unknown-types' to 'skip'."),
+    PARKED(
+            334,
+            Level.WARNING,
+            "Event %s of channel '%s' has failed in the consumer '%s'. It is parked as event %s on the channel '%s', and retried from there."),
+    NO_THREADS(
+            335,
+            Level.ERROR,
+            "Channel '%s' delivers nothing, since slow calls occupy all %s of its threads. Set '%s'."),
+    DERIVED_GROUP(
+            336,
+            Level.WARNING,
+            "The consumer group of channel '%s' is named after a class. If that class is renamed or moved, the whole topic is processed again. Add this line to the configuration: %sgroup.id=%s"),
+    UNEXPECTED(337, Level.ERROR, "Unexpected error in the delivery of channel '%s'; it is retried.");
 
     private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
     private static final int MAX_TEXT = 500;
@@ -62,6 +85,14 @@ public enum ConsumerLog {
         String suppressed = limiter.admit(id + kind);
         if (suppressed != null) {
             LOGGER.log(level, text(parts) + suppressed, cause);
+        }
+    }
+
+    /** The same for parts that are costly to find. */
+    public void limited(LogLimiter limiter, String kind, Supplier<List<Object>> parts) {
+        String suppressed = limiter.admit(id + kind);
+        if (suppressed != null) {
+            LOGGER.log(level, text(parts.get().toArray()));
         }
     }
 

@@ -13,13 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventId;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.ConsumerSignature;
 import org.jspecify.annotations.Nullable;
 
 /** An {@code @Incoming} method of a bean class, and what its signature says. */
@@ -37,10 +36,17 @@ record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming
         return beanClass.getName() + "." + method.getName();
     }
 
+    ConsumerSignature signature() {
+        return new ConsumerSignature(method);
+    }
+
     Optional<String> idempotentName() {
-        return Optional.ofNullable(method.getAnnotation(Idempotent.class))
-                .or(() -> Optional.ofNullable(method.getDeclaringClass().getAnnotation(Idempotent.class)))
-                .map(Idempotent::value);
+        return signature().idempotentName();
+    }
+
+    /** Without the package, so that moving the class does not strand its parked events. */
+    String consumerName() {
+        return idempotentName().orElseGet(beanClass::getSimpleName);
     }
 
     Parameter payload() {
@@ -123,14 +129,14 @@ record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming
             return Optional.of(
                     "has unsupported parameters. Take the event's class, String, byte[] or a Message of one, and optionally EventMetadata");
         }
-        if (has("Outgoing") || has("Outgoings")) {
+        if (signature().isOutgoing()) {
             return Optional.of("is @Outgoing. Fire an @Outboxed event instead");
         }
         if (method.getReturnType() != void.class && !CompletionStage.class.isAssignableFrom(method.getReturnType())) {
             return Optional.of(
                     "returns " + method.getReturnType().getSimpleName() + ". Return void or a CompletionStage");
         }
-        if (has("Asynchronous")) {
+        if (signature().isAsynchronous() || signature().hasFaultTolerance("Asynchronous")) {
             return Optional.of("is @Asynchronous, so its events could be acked before they are processed. Remove that");
         }
         int hidden = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC);
@@ -142,12 +148,6 @@ record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming
         return !Modifier.isFinal(beanClass.getModifiers() | method.getModifiers())
                 && Arrays.stream(beanClass.getDeclaredConstructors())
                         .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()));
-    }
-
-    boolean has(String annotation) {
-        return Stream.of(method.getAnnotations(), method.getDeclaringClass().getAnnotations())
-                .flatMap(Arrays::stream)
-                .anyMatch(each -> each.annotationType().getSimpleName().equals(annotation));
     }
 
     OutboxConfigurationException problem(String what) {

@@ -1,5 +1,8 @@
 package org.eeoutbox.relay.consumer;
 
+import static java.util.Objects.requireNonNull;
+
+import jakarta.enterprise.inject.Instance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +12,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ChannelProperties;
 import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.MessagingDefaults;
+import org.eeoutbox.internal.Parking;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.ConsumerBinding;
 
 /** Decides where each channel's consumers get their events from. Channels without a route stay Reactive Messaging's. */
@@ -32,6 +39,7 @@ public final class ConsumerRoutes {
     private final ConsumerDiscovery discovery;
     private final Config config;
     private final Map<String, Route> routes = new TreeMap<>();
+    private final Map<String, ConsumerSettings> consumerSettings = new TreeMap<>();
     private final List<ConsumerBinding> bindings =
             ServiceLoader.load(ConsumerBinding.class, ApplicationLoader.of(ConsumerRoutes.class)).stream()
                     .map(ServiceLoader.Provider::get)
@@ -49,6 +57,7 @@ public final class ConsumerRoutes {
             route(channel, outboxChannels.contains(channel)).ifPresent(route -> routes.put(channel, route));
         }
         discovery.takeOver(routes.keySet(), this::isLocal, config);
+        routes.keySet().forEach(channel -> consumerSettings.put(channel, readSettings(channel)));
         subscriptions().keySet().forEach(this::checkSubscription);
     }
 
@@ -89,7 +98,16 @@ public final class ConsumerRoutes {
         if (source.value("batch").filter("true"::equalsIgnoreCase).isPresent()) {
             throw problem(channel, "handles one event per call. Set '" + source.prefix() + "batch' to false");
         }
-        onFailure(channel);
+        boolean deserialized = binding(source)
+                .filter(each -> !each.deliversRawPayloads(settings(channel, source, ConsumerRoutes::noMaps)))
+                .isPresent();
+        if (deserialized && requireNonNull(consumerSettings.get(channel)).parks()) {
+            throw problem(
+                    channel,
+                    "cannot have its events parked, since the connector deserializes them. Remove the deserializer from '"
+                            + source.prefix() + "*' and use a PayloadDeserializer bean, or change '"
+                            + ConsumerSettings.key(channel, "on-failure") + "'");
+        }
     }
 
     /** Whether this application has an outgoing connector for a channel, or consumers that no connector feeds. */
@@ -127,16 +145,48 @@ public final class ConsumerRoutes {
         return found;
     }
 
-    /** What follows the last attempt of an event from a broker. */
-    public FailurePolicy.Action onFailure(String channel) {
-        boolean hasStrategy = source(channel, ConsumerRoutes::noMaps)
-                .value("failure-strategy")
-                .isPresent();
-        return new ConfigReader(config)
-                .choice(
-                        FailurePolicy.key(channel),
-                        hasStrategy ? FailurePolicy.Action.NACK : FailurePolicy.Action.RETRY,
-                        "'retry', 'nack' or 'skip'");
+    private ConsumerSettings readSettings(String channel) {
+        boolean hasStrategy = !isLocal(channel)
+                && source(channel, ConsumerRoutes::noMaps)
+                        .value("failure-strategy")
+                        .isPresent();
+        ConsumerSettings read = ConsumerSettings.read(
+                new ConfigReader(config), channel, hasStrategy ? OnFailure.NACK : OnFailure.RETRY);
+        if (read.parks() && RelayMode.of(config) == RelayMode.EXTERNAL) {
+            throw ConfigReader.invalid(
+                    read.key("on-failure"),
+                    "quarantine",
+                    "'retry', 'nack' or 'skip' with '" + RelayMode.KEY
+                            + "=external', whose reader would publish the parked events");
+        }
+        return read;
+    }
+
+    /** Whether the application has no typed consumer. */
+    public boolean isEmpty() {
+        return routes.isEmpty();
+    }
+
+    /** Whether any channel parks its consumers' failed events. */
+    public boolean parks() {
+        return consumerSettings.values().stream().anyMatch(ConsumerSettings::parks);
+    }
+
+    /** The channels of parked events, once all beans are known. */
+    public Set<String> parkedChannels() {
+        return consumerSettings.values().stream()
+                .filter(ConsumerSettings::parks)
+                .flatMap(each -> discovery.consumers(each.channel()).keySet().stream()
+                        .map(consumer -> Parking.channel(each.channel(), consumer)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Creates a dispatcher, once the deployment is valid. */
+    public Dispatcher dispatcher(Instance<Object> beans) {
+        Map<String, Dispatcher.Consumers> channels = new TreeMap<>();
+        consumerSettings.forEach((channel, each) ->
+                channels.put(channel, new Dispatcher.Consumers(each, isLocal(channel), discovery.consumers(channel))));
+        return new Dispatcher(channels, discovery.firedClasses(), beans, config);
     }
 
     /** Supplies the incoming channels' defaults and logs the routes, once configuration maps can be read. */
@@ -154,6 +204,13 @@ public final class ConsumerRoutes {
                                 .orElse("");
                 ConsumerLog.ROUTE.log(
                         null, channel, subscriptions().containsKey(channel) ? from : from + ", which is disabled");
+                if (discovery.isGroupOfClass(channel)
+                        && source.defaults().containsKey("group.id")
+                        && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
+                                .value("group.id")
+                                .isEmpty()) {
+                    ConsumerLog.DERIVED_GROUP.log(null, channel, source.prefix(), discovery.group(channel));
+                }
             } else if (hasConnector(incoming(channel))
                     && discovery.methodsOf(channel).stream()
                             .anyMatch(each -> each.idempotentName().isPresent())) {

@@ -1,213 +1,209 @@
 package org.eeoutbox.relay.consumer;
 
-import jakarta.enterprise.context.control.RequestContextController;
+import static java.util.Objects.requireNonNull;
+
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.spi.BeanManager;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.OutboxOrderException;
+import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.CallOutcome;
-import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.ConsumerSupport;
-import org.eeoutbox.internal.CurrentDelivery;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LogLimiter;
-import org.eeoutbox.relay.engine.RedactedException;
-import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.PayloadDeserializer;
-import org.eeoutbox.spi.PayloadProtector;
-import org.eeoutbox.spi.Upcaster;
+import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.jspecify.annotations.Nullable;
 
-/** Hands events to the consumers of their channel, wherever they come from. Thread-safe. */
+/**
+ * Hands events to the consumers of their channel, wherever they come from. Methods that share a
+ * {@linkplain Call#consumer name} are one consumer. Thread-safe.
+ */
 public final class Dispatcher {
 
-    private final Map<String, List<ConsumerBean>> consumers;
-    private final Map<String, UnknownTypes> unknownTypes = new HashMap<>();
-    private final Instance<RequestContextController> requests;
-    private final BeanManager beanManager;
-    private final ConsumerSupport support;
-    private final PayloadDecoder decoder;
-    private final Redaction redaction;
-    private final Set<String> local;
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    /** One channel's methods by consumer, in the order in which they are called. */
+    record Consumers(ConsumerSettings settings, boolean local, Map<String, List<ConsumerBean>> byName) {
 
-    private enum UnknownTypes {
-        SKIP,
-        FAIL
+        Stream<ConsumerBean> methods() {
+            return byName.values().stream().flatMap(List::stream);
+        }
     }
 
-    Dispatcher(Map<String, List<ConsumerBean>> consumers, Set<String> local, Instance<Object> beans, Config config) {
+    /** Why a consumer has not processed an event, and the method, or else the consumer, that has failed. */
+    public record Failure(String where, Throwable cause) {}
+
+    private final Map<String, Consumers> channels;
+    private final ConsumerSupport support;
+    private final EventKnowledge knowledge;
+    private final Invoker invoker;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    Dispatcher(Map<String, Consumers> channels, Set<Class<?>> firedClasses, Instance<Object> beans, Config config) {
         if (beans.select(ConsumerSupport.class).isUnsatisfied()) {
             throw new OutboxConfigurationException("Typed consumers need outbox-jpa. Add it to the application.");
         }
-        this.consumers = consumers;
-        this.local = local;
-        this.requests = beans.select(RequestContextController.class);
-        this.beanManager = beans.select(BeanManager.class).get();
+        this.channels = channels;
         this.support = beans.select(ConsumerSupport.class).get();
-        Instance<PayloadDeserializer> custom = beans.select(PayloadDeserializer.class);
-        List<PayloadProtector> protectors = Stream.concat(
-                        beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
-                .toList();
-        this.redaction = new Redaction(protectors);
-        this.decoder = new PayloadDecoder(
-                protectors, beans.select(Upcaster.class), custom.isUnsatisfied() ? support::fromJson : custom.get());
-        for (String channel : consumers.keySet()) {
-            unknownTypes.put(
-                    channel,
-                    new ConfigReader(config).choice(unknownTypesKey(channel), UnknownTypes.SKIP, "'skip' or 'fail'"));
-        }
-    }
-
-    static String unknownTypesKey(String channel) {
-        return "outbox.consumer." + channel + ".unknown-types";
+        this.knowledge = new EventKnowledge(firedClasses, config, support);
+        this.invoker = new Invoker(beans, support, config);
     }
 
     /** The channels that have consumers, as {@code @Incoming} names them. */
     public Set<String> channels() {
-        return Set.copyOf(consumers.keySet());
+        return Set.copyOf(channels.keySet());
+    }
+
+    /** The names of a channel's consumers. */
+    public List<String> consumers(String channel) {
+        return List.copyOf(of(channel).byName().keySet());
+    }
+
+    /** How a channel's consumers are served. */
+    public ConsumerSettings settings(String channel) {
+        return of(channel).settings();
+    }
+
+    /** Whether a channel's events come from the application's own outbox. */
+    public boolean isLocal(String channel) {
+        return of(channel).local();
+    }
+
+    /** The inbox's part of consuming. */
+    public ConsumerSupport support() {
+        return support;
     }
 
     /** Decrypts and deserializes a payload, without upcasting. A tombstone gives null. */
     public <T> @Nullable T decode(Envelope event, Class<T> type) {
-        return type.cast(decoder.decode(event, type, 0));
-    }
-
-    /** Reads a connector's {@code Message}, and {@linkplain #dispatch dispatches} it. Neither acks nor nacks it. */
-    public void dispatchMessage(String channel, Object message) throws Exception {
-        dispatch(channel, prepare(idempotentNames(channel), () -> support.read(message)));
+        return type.cast(invoker.decode(event, type));
     }
 
     /**
-     * Calls each consumer that takes the event, once and on this thread, also if an earlier one has thrown.
+     * Calls each consumer that takes the event, once and on this thread, also if an earlier one has failed.
      *
      * @throws Exception what the first failing consumer has thrown; for an encrypted event, a {@link RedactedException}
      */
     public void dispatch(String channel, Envelope event) throws Exception {
-        Set<String> uninterested = idempotentNames(channel);
-        Map<ConsumerBean, EventSelector.Choice> selected =
-                prepare(uninterested, () -> select(channel, event.metadata()));
-        List<Throwable> failures = new ArrayList<>();
-        for (var each : selected.entrySet()) {
-            ConsumerMethod consumer = each.getKey().consumer();
-            consumer.idempotentName().ifPresent(uninterested::remove);
-            try {
-                deliver(each.getKey(), each.getValue(), event);
-            } catch (Exception | Error e) {
-                ConsumerLog.FAILED.limited(
-                        limiter,
-                        consumer.name(),
-                        e,
-                        consumer.name(),
-                        event.metadata().attribute("id").orElse("without id"),
-                        channel);
-                failures.add(e);
-            }
-        }
-        for (String name : uninterested) {
-            try {
-                support.skip(event.metadata(), name);
-            } catch (RuntimeException e) {
-                failures.add(e);
-            }
-        }
-        if (!failures.isEmpty() && failures.get(0) instanceof Error error) {
-            throw error;
-        } else if (!failures.isEmpty()) {
-            throw (Exception) failures.get(0);
+        List<Failure> failures = new ArrayList<>();
+        consumers(channel)
+                .forEach(consumer ->
+                        deliver(channel, consumer, event, CallObserver.NONE).ifPresent(failures::add));
+        if (!failures.isEmpty()) {
+            CallOutcome.raise(failures.get(0).cause());
         }
     }
 
-    /** Identifies the event in a connector's {@code Message} for the log. Never throws. */
-    public String idOf(Object message) {
+    /** Calls those of one consumer's methods that take the event, or else moves its order check past the event. */
+    public Optional<Failure> deliver(String channel, String consumer, Envelope received, CallObserver observer) {
+        Consumers all = of(channel);
+        List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
+        boolean idempotent = methods.stream()
+                .anyMatch(each -> each.consumer().idempotentName().isPresent());
+        Envelope event;
+        Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
         try {
-            return support.read(message).metadata().id();
+            event = support.unwrap(received);
+            methods.forEach(
+                    each -> each.selector().select(event.metadata()).ifPresent(choice -> selected.put(each, choice)));
+            if (selected.isEmpty()) {
+                checkUnknownType(all, consumer, event.metadata());
+                if (idempotent) {
+                    support.skip(event.metadata(), consumer);
+                }
+            }
         } catch (RuntimeException e) {
-            return "without id";
+            if (idempotent && !(e instanceof OutboxOrderException)) {
+                support.failed(consumer);
+            }
+            return Optional.of(new Failure(consumer, e));
         }
+        List<Failure> failures = new ArrayList<>();
+        selected.forEach((target, choice) -> {
+            ConsumerMethod method = target.consumer();
+            Call call = new Call(channel, consumer, method.name(), event, new CallOutcome(method.method()));
+            invoker.call(target, choice, call, observer).ifPresent(cause -> {
+                ConsumerLog.FAILED.limited(limiter, call.method(), cause, call.method(), call.eventId(), channel);
+                failures.add(new Failure(call.method(), cause));
+            });
+        });
+        return failures.stream().findFirst();
+    }
+
+    private void checkUnknownType(Consumers all, String consumer, EventMetadata event) {
+        if (all.methods().anyMatch(each -> each.selector().select(event).isPresent())) {
+            return;
+        }
+        ConsumerSettings settings = all.settings();
+        if (settings.unknownTypes() == UnknownTypes.FAIL) {
+            throw new OutboxMessageException("No consumer of channel '" + settings.channel()
+                    + "' takes events of type '"
+                    + ConsumerLog.printable(event.type()) + "'. Add one, or set '" + settings.key("unknown-types")
+                    + "' to 'skip'.");
+        }
+        if (all.byName().keySet().iterator().next().equals(consumer)) {
+            ConsumerLog skipped = all.local() ? ConsumerLog.UNDELIVERED : ConsumerLog.UNKNOWN_TYPE;
+            skipped.limited(
+                    limiter,
+                    settings.channel(),
+                    null,
+                    event.attribute("id").orElse("without id"),
+                    settings.channel(),
+                    event.type());
+        }
+    }
+
+    /** Why an event of a local channel has to stay for another deployment, if it has to. */
+    public Optional<String> whyUnknown(OutboxEvent event) {
+        Consumers all = of(event.channel());
+        OutboxMessage message = event.message();
+        EventMetadata metadata = EventMetadata.of(Map.of("type", message.type()), message.headers());
+        List<EventSelector.Choice> choices = all.methods()
+                .flatMap(each -> each.selector().select(metadata).stream())
+                .toList();
+        boolean unknown;
+        if (choices.isEmpty()) {
+            unknown = switch (all.settings().unknownTypes()) {
+                case KEEP -> true;
+                case SKIP -> false;
+                case AUTO, FAIL -> !knowledge.isOwn(event);
+            };
+        } else {
+            unknown = choices.stream().anyMatch(choice -> choice.version() != 0 && choice.version() < message.version())
+                    && !knowledge.isOwn(event);
+        }
+        return unknown
+                ? Optional.of("No consumer of the deployment that found it takes version " + message.version()
+                        + " of the type '" + message.type() + "'"
+                        + metadata.header(Outboxed.SUBTYPE_HEADER)
+                                .map(name -> " (" + name + ")")
+                                .orElse("") + ".")
+                : Optional.empty();
     }
 
     /** Shows a channel's consumers as failing in the metrics. */
     public void reportFailure(String channel) {
-        idempotentNames(channel).forEach(support::failed);
-    }
-
-    private Map<ConsumerBean, EventSelector.Choice> select(String channel, EventMetadata event) {
-        Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
-        consumersOf(channel)
-                .forEach(each -> each.selector().select(event).ifPresent(choice -> selected.put(each, choice)));
-        if (selected.isEmpty()) {
-            if (unknownTypes.get(channel) == UnknownTypes.FAIL) {
-                throw new OutboxMessageException("No consumer of channel '" + channel + "' takes events of type '"
-                        + ConsumerLog.printable(event.type()) + "'. Add one, or set '" + unknownTypesKey(channel)
-                        + "' to 'skip'.");
-            }
-            ConsumerLog skipped = local.contains(channel) ? ConsumerLog.UNDELIVERED : ConsumerLog.UNKNOWN_TYPE;
-            skipped.limited(limiter, channel, null, event.id(), channel, event.type());
-        }
-        return selected;
-    }
-
-    private void deliver(ConsumerBean target, EventSelector.Choice choice, Envelope event) throws Exception {
-        RequestContextController request = requests.get();
-        request.activate();
-        try {
-            Optional<Object> payload = prepare(
-                    target.consumer().idempotentName().stream().toList(),
-                    () -> Optional.ofNullable(decoder.decode(event, choice.javaType(), choice.version())));
-            Method method = target.consumer().method();
-            target.call(
-                    beanManager,
-                    support,
-                    payload.orElse(null),
-                    new CurrentDelivery(method, event.metadata(), new CallOutcome(method)));
-        } catch (Throwable e) {
-            if (redaction.appliesTo(event.metadata(), e)) {
-                throw RedactedException.of(e);
-            }
-            throw e;
-        } finally {
-            request.deactivate();
-            requests.destroy(request);
-        }
-    }
-
-    /** Counts a failure that the inbox does not see, because it comes before the call. */
-    private <T> T prepare(Collection<String> names, Supplier<T> step) {
-        try {
-            return step.get();
-        } catch (RuntimeException e) {
-            names.forEach(support::failed);
-            throw e;
-        }
-    }
-
-    private Set<String> idempotentNames(String channel) {
-        return consumersOf(channel).stream()
+        of(channel)
+                .methods()
                 .flatMap(each -> each.consumer().idempotentName().stream())
-                .collect(Collectors.toCollection(TreeSet::new));
+                .distinct()
+                .forEach(support::failed);
     }
 
-    private List<ConsumerBean> consumersOf(String channel) {
-        List<ConsumerBean> found = consumers.get(channel);
+    private Consumers of(String channel) {
+        Consumers found = channels.get(channel);
         if (found == null) {
             throw new OutboxConfigurationException("The channel '" + channel
-                    + "' has no typed consumer. Channels with typed consumers: " + consumers.keySet() + ".");
+                    + "' has no typed consumer. Channels with typed consumers: " + channels.keySet() + ".");
         }
         return found;
     }

@@ -4,9 +4,8 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import org.eeoutbox.internal.ConsumerSignature;
 import org.eeoutbox.internal.Dispatched;
 
 /**
@@ -25,31 +24,13 @@ final class IncomingSwitch implements InvocationHandler {
         this.incoming = incoming;
     }
 
-    /** By name: a server may lack Reactive Messaging, and Open Liberty hides the container of repeated annotations. */
-    static boolean isIncoming(Annotation annotation) {
-        String name = annotation.annotationType().getName();
-        return name.equals("org.eclipse.microprofile.reactive.messaging.Incoming")
-                || name.equals("io.smallrye.reactive.messaging.annotations.Incomings");
-    }
-
     Annotation annotation() {
         Class<?>[] types = {incoming.annotationType(), Dispatched.class};
         return (Annotation) Proxy.newProxyInstance(IncomingSwitch.class.getClassLoader(), types, this);
     }
 
     List<String> channels() {
-        return channels(incoming).distinct().toList();
-    }
-
-    private static Stream<String> channels(Annotation annotation) {
-        try {
-            Object value = annotation.annotationType().getMethod("value").invoke(annotation);
-            return value instanceof Annotation[] repeated
-                    ? Arrays.stream(repeated).flatMap(each -> channels(each))
-                    : Stream.of((String) value);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + annotation, e);
-        }
+        return ConsumerSignature.channels(incoming);
     }
 
     void takeOver() {

@@ -26,6 +26,7 @@ record Redaction(List<PayloadProtector> protectors) {
         return thrower.equals(AesGcmProtector.class.getName())
                 || (failure.getCause() == null
                         && (thrower.startsWith("org.eeoutbox.relay.consumer.")
+                                || thrower.startsWith("org.eeoutbox.relay.delivery.")
                                 || thrower.startsWith("org.eeoutbox.jpa.inbox.")
                                 || thrower.equals(CallOutcome.class.getName())
                                 || failure.getClass().getPackageName().equals("org.eeoutbox.internal")));

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
@@ -19,8 +20,10 @@ import org.eeoutbox.spi.MappedEvent;
 /** Finds consumers and settings that name the wrong channel. */
 final class RouteChecks {
 
-    private static final Pattern KEY = Pattern.compile("outbox\\.consumer\\..+\\.(unknown-types|on-failure)");
-    private static final Pattern VARIABLE = Pattern.compile("OUTBOX_CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE)");
+    private static final Pattern KEY =
+            Pattern.compile("outbox\\.consumer\\..+\\.(" + String.join("|", ConsumerSettings.ATTRIBUTES) + ")");
+    private static final Pattern VARIABLE = Pattern.compile("OUTBOX_CONSUMER_.+_("
+            + ConsumerSettings.ATTRIBUTES.stream().map(KnownKeys::variable).collect(Collectors.joining("|")) + ")");
 
     private RouteChecks() {}
 
@@ -58,7 +61,8 @@ final class RouteChecks {
     /** Warns of each {@code outbox.consumer} key or environment variable that names none of these channels. */
     static void warnOfUnusedKeys(Set<String> channels, Config config) {
         List<String> used = channels.stream()
-                .flatMap(channel -> Stream.of(FailurePolicy.key(channel), Dispatcher.unknownTypesKey(channel)))
+                .flatMap(channel ->
+                        ConsumerSettings.ATTRIBUTES.stream().map(attribute -> ConsumerSettings.key(channel, attribute)))
                 .flatMap(key -> Stream.of(key, KnownKeys.variable(key)))
                 .toList();
         for (String key : new ConfigReader(config).keys()) {

@@ -1,109 +1,214 @@
 package org.eeoutbox.relay.delivery;
 
-import static java.util.Objects.requireNonNull;
-
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
-import org.eeoutbox.relay.consumer.FailurePolicy;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.Dispatcher.Failure;
+import org.eeoutbox.relay.engine.RelayConfig;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /**
- * Takes a connector's messages one at a time, and retries a failed one in place. That keeps the order, and the connector
- * sees no nack, which by default would stop SmallRye's Kafka channel.
+ * Feeds a scheduler from a connector. A failed event is retried in place, which keeps the order; and the connector sees no
+ * nack, which by default would stop SmallRye's Kafka channel. Thread-safe.
  */
 final class ChannelSubscriber implements Subscriber<Message<?>> {
 
-    /** The consumers of the channel; each function takes a message. */
-    record Consumers(Handler<Object> handler, Function<Object, String> eventId, Runnable reportFailure) {}
+    private static final int MAX_UNACKED = 10_000;
 
-    private final String channel;
-    private final FailurePolicy policy;
-    private final ConsumerThreads thread;
+    /** Later events wait during a pause, so it is shorter than the relay's longest. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+
+    /** The consumers of the channel. */
+    record Consumers(
+            Function<Object, Envelope> reader,
+            BiFunction<Envelope, CallObserver, Optional<Failure>> delivery,
+            Runnable reportFailure) {}
+
+    private final ConsumerSettings settings;
+    private final RelayConfig.Retry retry;
     private final Consumers consumers;
+    private final CallScheduler.Source source;
+    private final AckWindow window;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
-    private volatile @Nullable Subscription subscription;
 
-    ChannelSubscriber(String channel, FailurePolicy policy, ConsumerThreads thread, Consumers consumers) {
-        this.channel = channel;
-        this.policy = policy;
-        this.thread = thread;
+    /** Whether a message has been requested and has not arrived. */
+    private final AtomicBoolean requested = new AtomicBoolean();
+
+    private final AtomicInteger requesters = new AtomicInteger();
+    private volatile @Nullable Subscription subscription;
+    private volatile boolean stopped;
+
+    /** Without a concurrency or parking, the channel takes one event at a time, in the broker's order. */
+    ChannelSubscriber(
+            ConsumerSettings settings, RelayConfig.Retry retry, CallScheduler scheduler, Consumers consumers) {
+        this.settings = settings;
+        this.retry = retry;
         this.consumers = consumers;
+        this.source = scheduler.newSource();
+        this.window = new AckWindow(settings.concurrency().isPresent() || settings.parks() ? MAX_UNACKED : 1);
+        source.onCapacity(this::requestMore);
     }
 
-    /** Subscribes once the thread has started. The connector ends the subscription itself, after its last commit. */
-    void subscribeTo(StreamHolder holder) {
-        org.reactivestreams.Publisher<Message<Object>> stream = holder.stream();
-        execute(() -> stream.subscribe(this));
+    /** Subscribes once the scheduler has started. The connector ends the subscription itself, after its last commit. */
+    void subscribeTo(org.reactivestreams.Publisher<? extends Message<?>> stream) {
+        source.submit(this, watch -> {
+            try {
+                stream.subscribe(this);
+            } catch (RuntimeException | Error e) {
+                ended(e);
+            }
+            return Job.Next.finish(() -> {});
+        });
+    }
+
+    /** Requests nothing more, and no longer reports failures. */
+    void stop() {
+        stopped = true;
     }
 
     @Override
     public void onSubscribe(Subscription subscription) {
         this.subscription = subscription;
-        subscription.request(1);
+        requestMore();
+    }
+
+    /**
+     * Keeps a second event ready for each thread. One caller at a time and no recursion, as Reactive Streams demands: who
+     * comes meanwhile leaves the work to the first.
+     */
+    private void requestMore() {
+        for (int pending = requesters.getAndIncrement() == 0 ? 1 : 0;
+                pending > 0;
+                pending = requesters.addAndGet(-pending)) {
+            Subscription current = subscription;
+            if (current != null
+                    && !stopped
+                    && window.hasRoom()
+                    && source.capacity() > -settings.concurrency().orElse(1)
+                    && !requested.getAndSet(true)) {
+                try {
+                    current.request(1);
+                } catch (RuntimeException e) {
+                    ended(e);
+                }
+            }
+        }
     }
 
     @Override
     public void onNext(Message<?> message) {
-        execute(() -> deliver(message, 0, 0));
+        Received received = new Received(message);
+        source.submit(received.lane(), received);
+        requested.set(false);
+        requestMore();
     }
 
-    /** {@code attempts} counts only the failures that were the event's fault. */
-    private void deliver(Message<?> message, int failures, int attempts) {
-        Optional<Throwable> failure = consumers.handler().attempt(message);
-        if (failure.isEmpty()) {
-            finish(message::ack);
-        } else if (!thread.isStopped()) {
-            failed(message, failure.get(), failures + 1, Outages.caused(failure.get()) ? attempts : attempts + 1);
-        }
-    }
+    /** One message, until it is acked or nacked. Its runs follow each other. */
+    private final class Received implements Job.Task {
 
-    private void failed(Message<?> message, Throwable cause, int failures, int attempts) {
-        String id = consumers.eventId().apply(message);
-        boolean exhausted = attempts >= policy.retry().maxAttempts();
-        if (exhausted && policy.action() != FailurePolicy.Action.RETRY) {
-            boolean skip = policy.action() == FailurePolicy.Action.SKIP;
-            ConsumerLog.EXHAUSTED.log(cause, id, channel, attempts, skip ? "is skipped" : "is nacked");
-            finish(() -> skip ? message.ack() : message.nack(cause));
-            return;
-        }
-        if (exhausted) {
-            ConsumerLog.EXHAUSTED.limited(
-                    limiter,
-                    channel,
-                    cause,
-                    id,
-                    channel,
-                    attempts,
-                    "blocks later ones while it is retried. Fix the cause, or set '" + FailurePolicy.key(channel)
-                            + "'");
-        } else {
-            ConsumerLog.RETRYING.limited(limiter, channel, null, id, channel, cause);
-        }
-        // A new task, because Open Liberty keeps the connections of this one until it ends.
-        execute(() -> {
-            if (thread.pause(policy.delayNanos(failures))) {
-                deliver(message, failures, attempts);
+        private final Message<?> message;
+        private final AckWindow.Slot slot;
+        private @Nullable Envelope event;
+        private int failures;
+
+        /** Only the failures that were the event's fault. */
+        private int attempts;
+
+        Received(Message<?> message) {
+            this.message = message;
+            try {
+                event = consumers.reader().apply(message);
+            } catch (RuntimeException | LinkageError e) {
+                // Each run reads it again, and fails with the cause.
             }
-        });
+            this.slot = window.add(event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
+        }
+
+        Object lane() {
+            return event == null
+                    ? this
+                    : Aggregates.of(event.metadata())
+                            .<Object>map(aggregate -> aggregate)
+                            .orElse(this);
+        }
+
+        @Override
+        public Job.Next run(CallObserver watch) {
+            Optional<Failure> failure;
+            try {
+                failure = consumers
+                        .delivery()
+                        .apply(event == null ? consumers.reader().apply(message) : event, watch);
+            } catch (RuntimeException | LinkageError e) {
+                consumers.reportFailure().run();
+                failure = Optional.of(new Failure(settings.channel(), e));
+            }
+            return failure.map(each -> failed(each.cause())).orElseGet(() -> finish(message::ack));
+        }
+
+        private Job.Next failed(Throwable cause) {
+            failures++;
+            attempts += Blame.isExcused(cause) ? 0 : 1;
+            String id = event == null ? "without id" : Call.idOf(event);
+            String channel = settings.channel();
+            boolean skip = settings.onFailure() == OnFailure.SKIP;
+            if (stopped) {
+                return Job.Next.retryAfter(MAX_DELAY.toNanos());
+            } else if (attempts < retry.maxAttempts()) {
+                ConsumerLog.RETRYING.limited(limiter, channel, null, id, channel, cause);
+            } else if (skip || settings.onFailure() == OnFailure.NACK) {
+                ConsumerLog.EXHAUSTED.log(cause, id, channel, attempts, skip ? "is skipped" : "is nacked");
+                return finish(() -> skip ? message.ack() : message.nack(cause));
+            } else {
+                ConsumerLog.EXHAUSTED.limited(
+                        limiter,
+                        channel,
+                        cause,
+                        id,
+                        channel,
+                        attempts,
+                        settings.parks()
+                                ? "cannot be parked, so it blocks later ones while it is retried. See the cause"
+                                : "blocks later ones while it is retried. Fix the cause, or set '"
+                                        + settings.key("on-failure") + "'");
+            }
+            return Job.Next.retryAfter(delayNanos(failures));
+        }
+
+        private Job.Next finish(Supplier<CompletionStage<Void>> response) {
+            return Job.Next.finish(() -> window.finish(slot, () -> respond(response)));
+        }
+    }
+
+    private long delayNanos(int failures) {
+        long longest = Math.min(retry.maxDelay().toNanos(), MAX_DELAY.toNanos());
+        return Math.min(longest, (long) Math.scalb((double) retry.minDelay().toNanos(), failures - 1));
     }
 
     /** Does not wait for the ack, which Open Liberty may complete only with a later offset commit. */
-    private void finish(Supplier<CompletionStage<Void>> response) {
+    private void respond(Supplier<CompletionStage<Void>> response) {
         CompletableFuture.completedStage(response).thenCompose(Supplier::get).whenComplete((done, failure) -> {
-            if (failure != null && !thread.isStopped()) {
+            if (failure != null && !stopped) {
                 ConsumerLog.CONNECTOR_FAILED.limited(
-                        limiter, channel, failure, channel, "failed to ack or nack an event");
+                        limiter, "response", failure, settings.channel(), "failed to ack or nack an event");
             }
         });
-        requireNonNull(subscription).request(1);
     }
 
     @Override
@@ -118,26 +223,18 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     /** Reports after a pause, since a connector may shut down before the outbox does; then once a minute. */
     private void ended(@Nullable Throwable cause) {
-        thread.execute(() -> {
-            while (thread.pause(policy.delayNanos(1))) {
+        AtomicBoolean paused = new AtomicBoolean();
+        source.submit(this, watch -> {
+            if (paused.getAndSet(true) && !stopped) {
                 consumers.reportFailure().run();
                 ConsumerLog.CONNECTOR_FAILED.limited(
                         limiter,
                         "ended",
                         cause,
-                        channel,
+                        settings.channel(),
                         "has stopped delivering. Fix the cause and restart the application");
             }
-        });
-    }
-
-    private void execute(Runnable task) {
-        thread.execute(() -> {
-            try {
-                task.run();
-            } catch (RuntimeException | Error e) {
-                ended(e);
-            }
+            return Job.Next.retryAfter(delayNanos(1));
         });
     }
 }

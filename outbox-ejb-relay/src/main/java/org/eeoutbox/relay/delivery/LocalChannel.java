@@ -7,7 +7,7 @@ import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 
-/** A channel whose "broker" is the application's own consumers. */
+/** Names a channel whose destination is the application's own consumers in traces, and classifies its failures. */
 public record LocalChannel() implements BoundChannel {
 
     @Override
@@ -17,12 +17,12 @@ public record LocalChannel() implements BoundChannel {
 
     @Override
     public Duration deliveryTimeout() {
-        return Duration.ofMinutes(1);
+        return Duration.ZERO;
     }
 
     @Override
     public Optional<Trouble> classify(Throwable failure) {
-        return Optional.of(Outages.caused(failure) ? Trouble.CHANNEL : Trouble.EVENT);
+        return Optional.of(Blame.isExcused(failure) ? Trouble.CHANNEL : Trouble.EVENT);
     }
 
     @Override

@@ -17,7 +17,8 @@ public class StreamHolder {
     @Nullable
     Publisher<Message<Object>> stream;
 
-    Publisher<Message<Object>> stream() {
+    /** What Reactive Messaging has injected. */
+    public Publisher<Message<Object>> stream() {
         return requireNonNull(stream);
     }
 }

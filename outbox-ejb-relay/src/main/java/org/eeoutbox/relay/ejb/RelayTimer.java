@@ -19,6 +19,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxConfigurationException;
@@ -28,9 +29,11 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.ConsumerRuntime;
-import org.eeoutbox.relay.delivery.PoolProbe;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Backpressure;
+import org.eeoutbox.relay.engine.PoolProbe;
+import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.spi.ExternalReader;
@@ -94,6 +97,7 @@ public class RelayTimer {
     private final ReentrantLock reading = new ReentrantLock();
     private final LogLimiter troubles = new LogLimiter(System::nanoTime);
     private Relay relay;
+    private Optional<DeliveryEngine> delivery = Optional.empty();
     private Duration stopGrace = Duration.ofSeconds(10);
 
     /** For the container. */
@@ -103,10 +107,12 @@ public class RelayTimer {
     @PostConstruct
     void start() {
         try {
-            channels.subscribe(beans, new ManagedThreads(threads, contexts));
+            delivery = channels.consumers().engine(beans, new ManagedThreads(threads, contexts));
+            delivery.ifPresent(engine -> channels.consumers().subscribe(engine, beans));
             startRelayAndTimers();
+            delivery.ifPresent(consumers::run);
         } catch (RuntimeException e) {
-            consumers.stop(Duration.ZERO, () -> {});
+            delivery.ifPresent(engine -> engine.stop(Duration.ZERO, () -> {}));
             throw e;
         }
     }
@@ -144,9 +150,10 @@ public class RelayTimer {
                 probe -> managed.newThread(probe).start(),
                 System::nanoTime,
                 POOL_TIMEOUT);
+        Publisher brokers = channels.publisher(beans);
         relay = new Relay(
                 store,
-                channels.publisher(beans, store, managed),
+                delivery.map(engine -> engine.publisher(brokers)).orElse(brokers),
                 channels.channels(),
                 settings.relay(),
                 new RelayRuntime(
@@ -215,7 +222,7 @@ public class RelayTimer {
 
     @PreDestroy
     void stop() {
-        consumers.stop(stopGrace, this::stopRelay);
+        delivery.ifPresentOrElse(engine -> engine.stop(stopGrace, this::stopRelay), this::stopRelay);
         watch.end();
     }
 

@@ -1,16 +1,14 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -37,8 +35,13 @@ final class Batch {
 
     final Shard shard;
 
-    /** On a local channel: the sends that wait only for the one in flight, oldest first. */
-    final Queue<Send> ready = new PriorityQueue<>(Comparator.comparingLong(send -> send.event.position()));
+    final ReadySends ready = new ReadySends();
+
+    /** Whether several events of a chain are sent at once. */
+    boolean pipelined;
+
+    /** When the claim ended, or its {@link Reservations} were last renewed. */
+    long reservedAt;
 
     private final int[] counts = new int[SendState.values().length];
     private final List<Failed> failures = new ArrayList<>();
@@ -66,7 +69,8 @@ final class Batch {
      * Links up to {@code limit} events into chains, skipping the busy ones, and returns the first send of each. A row that
      * cannot be sent ends its chain. It fails only if it is the first, because its predecessors must be settled before it.
      */
-    List<Send> load(List<Claimed> events, Set<Chain> busy, int limit, Failures rules, Function<Claimed, Send> newSend) {
+    List<Send> load(
+            List<Claimed> events, Predicate<Claimed> busy, int limit, Failures rules, Function<Claimed, Send> newSend) {
         List<Send> heads = new ArrayList<>();
         Map<Chain, Send> tails = new HashMap<>();
         Set<Chain> ended = new HashSet<>();
@@ -74,7 +78,7 @@ final class Batch {
         for (Claimed claimed : events) {
             readBytes += claimed.event().message().payloadSize();
             Chain chain = Chain.of(claimed);
-            if (busy.contains(chain)) {
+            if (busy.test(claimed)) {
                 skipped++;
                 continue;
             }
@@ -120,6 +124,13 @@ final class Batch {
         move(send, SendState.FAILED);
     }
 
+    /** Postpones an event that {@link #load} has skipped. */
+    void postponeSkipped(Send send, Failed postponement) {
+        skipped--;
+        counts[SendState.QUEUED.ordinal()]++;
+        fail(send, postponement);
+    }
+
     /** Ends a send and leaves its row pending. */
     void abandon(Send send, SendState reason, Throwable cause) {
         lastFailure = cause;
@@ -148,9 +159,13 @@ final class Batch {
     }
 
     /** Writes the outcome in the claim's transaction and returns how many of the acked rows were still there. */
-    int settleIn(Claim claim) {
+    int settleIn(Claim claim, List<Failed> reservations) {
         moreRows = claim.more();
-        return claim.settle(outcome());
+        ready.clear();
+        Outcome outcome = outcome();
+        return claim.settle(new Outcome(
+                outcome.published(),
+                Stream.concat(outcome.failed().stream(), reservations.stream()).toList()));
     }
 
     /** The outcome is committed. No send may have changed its state since it was written. */
@@ -184,6 +199,7 @@ final class Batch {
         phase = Phase.LINGERING;
         ready.clear();
         settleAt = now;
+        reservedAt = now;
         sends.forEach(send -> send.successor = null);
     }
 
@@ -205,7 +221,16 @@ final class Batch {
 
     /** Any worker may call this on a detached batch. */
     Stream<Chain> chainsInFlight() {
-        return sends.stream().filter(send -> send.state().isInFlight()).map(send -> Chain.of(send.claimed));
+        return sendsInFlight().map(send -> Chain.of(send.claimed));
+    }
+
+    Stream<Send> sendsInFlight() {
+        return sends.stream().filter(send -> send.state().isInFlight());
+    }
+
+    /** Whether a send awaits its ack, or the destination's capacity. */
+    boolean isBusy() {
+        return count(SendState.SENT) > 0 || !ready.isEmpty();
     }
 
     /** Nanoseconds until the batch is to be settled or, with nothing to settle, detached. */

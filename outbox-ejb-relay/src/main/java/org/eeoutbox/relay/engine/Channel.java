@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Channel {
 
     private final String name;
+    private final Destination destination;
     private final ShardQueue queue = new ShardQueue();
     private final Backoff backoff;
     private final Listeners listeners;
@@ -20,8 +21,9 @@ final class Channel {
     private volatile boolean certain;
     private long troubleUntil;
 
-    Channel(String name, int maxRate, Backoff backoff, Listeners listeners) {
+    Channel(String name, Destination destination, int maxRate, Backoff backoff, Listeners listeners) {
         this.name = name;
+        this.destination = destination;
         this.throttle = new Throttle(maxRate, queue);
         this.backoff = backoff;
         this.listeners = listeners;
@@ -29,6 +31,10 @@ final class Channel {
 
     String name() {
         return name;
+    }
+
+    Destination destination() {
+        return destination;
     }
 
     ShardQueue queue() {

@@ -15,11 +15,13 @@ import org.jspecify.annotations.NullMarked;
 final class ClaimTransaction implements AutoCloseable {
 
     private final RelayContext relay;
+    private final Reservations reservations;
     private final List<Batch> batches = new ArrayList<>();
     private final Map<Batch, Claim> open = new LinkedHashMap<>();
     private final Map<Batch, Integer> settledRows = new LinkedHashMap<>();
 
-    ClaimTransaction(RelayContext relay) {
+    ClaimTransaction(RelayContext relay, Reservations reservations) {
+        this.reservations = reservations;
         this.relay = relay;
     }
 
@@ -39,7 +41,7 @@ final class ClaimTransaction implements AutoCloseable {
     void settle(Predicate<Batch> which) {
         for (Batch batch : batches) {
             if (open.containsKey(batch) && which.test(batch)) {
-                settledRows.put(batch, batch.settleIn(open.remove(batch)));
+                settledRows.put(batch, batch.settleIn(open.remove(batch), reservations.atEndOfClaim(batch)));
                 if (open.isEmpty()) {
                     settledRows.forEach((each, found) -> each.settled(found, relay.listeners()));
                 }
@@ -55,8 +57,8 @@ final class ClaimTransaction implements AutoCloseable {
         return !settledRows.isEmpty();
     }
 
-    boolean awaitsAcks() {
-        return batches.stream().anyMatch(batch -> batch.count(SendState.SENT) > 0);
+    boolean isBusy() {
+        return batches.stream().anyMatch(Batch::isBusy);
     }
 
     /** Rolls back unless every claim was settled. */

@@ -73,7 +73,7 @@ final class Failures {
 
     /** Reports a failure that has been settled. */
     static void report(Failed failed, Listeners listeners) {
-        if (!failed.kind().equals(NOT_ROLLED_OUT)) {
+        if (!failed.kind().equals(NOT_ROLLED_OUT) && !failed.kind().equals(Failed.UNKNOWN_TYPE)) {
             OutboxEvent event = failed.claimed().event();
             int attempts = failed.claimed().attempts() + (failed.counts() ? 1 : 0);
             failed.retryAfter()

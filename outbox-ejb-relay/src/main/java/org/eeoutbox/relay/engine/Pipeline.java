@@ -20,21 +20,35 @@ final class Pipeline {
 
     private Pipeline() {}
 
-    /** Adds the sends of a chain to a list, and joins them in a pipeline if there are several. */
-    static void unroll(Send head, List<Send> into) {
-        if (head.successor == null) {
-            into.add(head);
+    /**
+     * Adds the first sends of a chain to a list, and joins them in a pipeline if there are several. Those beyond the byte
+     * limit stay the successors of the last one.
+     */
+    static void unroll(Send head, long maxBytes, List<Send> into) {
+        Send last = head;
+        long bytes = head.event.message().payloadSize();
+        while (last.successor != null && bytes + last.successor.event.message().payloadSize() <= maxBytes) {
+            last = last.successor;
+            bytes += last.event.message().payloadSize();
+        }
+        into.add(head);
+        if (last.equals(head)) {
             return;
         }
         Pipeline pipeline = new Pipeline();
-        for (Send send = head; send != null; send = send.successor) {
-            pipeline.unresolved.add(send);
-        }
-        for (Send send : pipeline.unresolved) {
+        pipeline.join(head);
+        for (Send send = head; !send.equals(last); ) {
+            Send next = send.successor;
             send.successor = null;
-            send.pipeline = pipeline;
-            into.add(send);
+            pipeline.join(next);
+            into.add(next);
+            send = next;
         }
+    }
+
+    private void join(Send send) {
+        unresolved.add(send);
+        send.pipeline = this;
     }
 
     /** Keeps a result that has overtaken its predecessor's, and returns whether it did. */

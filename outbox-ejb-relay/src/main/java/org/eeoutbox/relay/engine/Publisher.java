@@ -42,24 +42,8 @@ public interface Publisher {
     /** Lets the publisher inspect its clients. Called with each {@link Relay#heartbeat}, by one thread at a time. */
     default void heartbeat() {}
 
-    /**
-     * Whether the application itself processes a channel's events. A claim then has one send in flight, so that no queue
-     * of sends outlives the shard's lock.
-     *
-     * @param channel one of the relay's
-     * @return the same at every call
-     */
-    default boolean isLocal(String channel) {
-        return false;
-    }
-
-    /**
-     * Polled while a send on a local channel is slow. Must not block.
-     *
-     * @param channel a local one
-     * @return {@code true} to end the claim, because the consumer may be waiting for its database connection
-     */
-    default boolean needsConnection(String channel) {
-        return false;
+    /** The receiver of a channel's events; the same at every call. */
+    default Destination destination(String channel) {
+        return Destination.BROKER;
     }
 }

@@ -91,7 +91,8 @@ public final class Relay {
         RelayContext context =
                 new RelayContext(store, health, publisher, config, clock, backoff, failures, listeners, stop);
         for (String name : channels) {
-            Channel channel = new Channel(name, config.policy(name).maxRate(), backoff, listeners);
+            Channel channel = new Channel(
+                    name, publisher.destination(name), config.policy(name).maxRate(), backoff, listeners);
             this.channels.put(name, channel);
             for (int i = 0; i < config.workers(); i++) {
                 posts.add(new Post(new Worker(channel, context, runtime)));

@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
 
 /**
  * One attempt to publish an event. Only its worker changes the state. The ack or nack arrives on any thread, which just
@@ -44,6 +45,7 @@ final class Send implements BiConsumer<Void, Throwable> {
 
     private volatile int answered;
     private Throwable failure;
+    private String failedIn;
     private long answeredAt;
 
     Send(Claimed claimed, Batch batch, Mailbox mailbox, LongSupplier clock) {
@@ -73,6 +75,10 @@ final class Send implements BiConsumer<Void, Throwable> {
     public void accept(Void nothing, Throwable cause) {
         if (ANSWERED.compareAndSet(this, 0, 1)) {
             failure = cause instanceof CompletionException && cause.getCause() != null ? cause.getCause() : cause;
+            if (failure instanceof AttributedFailure) {
+                failedIn = failure.getMessage();
+                failure = failure.getCause();
+            }
             answeredAt = clock.getAsLong();
             mailbox.put(this);
         }
@@ -81,6 +87,19 @@ final class Send implements BiConsumer<Void, Throwable> {
     /** Why the event was refused; {@code null} if it was confirmed. To be read after it came by mail. */
     Throwable failure() {
         return failure;
+    }
+
+    /** Names the receiver in the error, if the nack has. */
+    Failed attributed(Failed failed) {
+        return failedIn == null
+                ? failed
+                : new Failed(
+                        failed.claimed(),
+                        failed.counts(),
+                        failed.kind(),
+                        failedIn + ": " + failed.error(),
+                        failed.retryAfter(),
+                        failed.hold());
     }
 
     long nanosToAnswer() {

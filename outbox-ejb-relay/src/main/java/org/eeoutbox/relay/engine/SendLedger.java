@@ -17,12 +17,18 @@ final class SendLedger {
     private final Channel channel;
     private final RelayContext relay;
     private final Backoff lockBackoff;
+    private final Reservations reservations;
     private final List<Batch> batches = new ArrayList<>();
 
     SendLedger(Channel channel, RelayContext relay, Backoff lockBackoff) {
         this.channel = channel;
         this.relay = relay;
         this.lockBackoff = lockBackoff;
+        this.reservations = new Reservations(channel.destination(), relay);
+    }
+
+    Reservations reservations() {
+        return reservations;
     }
 
     /** Takes over the duty to return the shard to the queue, even if its claim fails. */
@@ -67,10 +73,18 @@ final class SendLedger {
         return batches.stream().mapToLong(Batch::bytesInMemory).sum();
     }
 
+    /** The part of {@link #bytes} that belongs to claims that have ended. */
+    long overdueBytes() {
+        return batches.stream()
+                .filter(batch -> batch.phase() != Batch.Phase.CLAIMED)
+                .mapToLong(Batch::bytesInMemory)
+                .sum();
+    }
+
     /** Nanoseconds until {@link #advance} has something to do without a further ack or nack. */
     long untilDue(long now) {
         return batches.stream()
-                .mapToLong(batch -> Math.max(0, batch.untilDue(now)))
+                .mapToLong(batch -> Math.max(0, Math.min(batch.untilDue(now), reservations.untilDue(batch, now))))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
@@ -81,6 +95,8 @@ final class SendLedger {
             if (batch.isUnsettled() && batch.untilDue(now()) <= 0) {
                 settle(batch);
             }
+            // All of them each time, since a settlement may have waited for a lock.
+            batches.forEach(reservations::renew);
             if (batch.prune() && batch.phase() == Batch.Phase.DETACHED) {
                 channel.queue().ring(batch.shard.id);
             }

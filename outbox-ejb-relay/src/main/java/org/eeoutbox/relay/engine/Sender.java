@@ -1,13 +1,20 @@
 package org.eeoutbox.relay.engine;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.broker.SendAbortedException;
 
 /** Sends the events of one worker and takes the answers. Used by its thread alone; answers reach it through the mailbox. */
@@ -15,6 +22,9 @@ final class Sender {
 
     /** How often an event has to fail beside others that are confirmed until it is its own fault. */
     private static final int PROOFS = 2;
+
+    /** One aggregate's pipeline may take this fraction of the batch's bytes, in case it is never acked. */
+    private static final int PIPELINE_SHARE = 8;
 
     private static final Set<Trouble> NOT_THE_EVENTS = Set.of(Trouble.CHANNEL, Trouble.DESTINATION);
 
@@ -24,10 +34,11 @@ final class Sender {
     private final Mailbox mailbox;
     private final SendLedger ledger;
     private final long timeoutNanos;
-    private final boolean local;
+    private final Destination destination;
     private final boolean pipelines;
     private long deadline;
     private long acks;
+    private boolean retryIsNext;
 
     Sender(Channel channel, RelayContext relay, SendLedger ledger, Mailbox mailbox) {
         this.channel = channel;
@@ -35,7 +46,7 @@ final class Sender {
         this.clock = relay.clock();
         this.ledger = ledger;
         this.mailbox = mailbox;
-        this.local = relay.publisher().isLocal(channel.name());
+        this.destination = channel.destination();
         this.pipelines = relay.publisher().pipelines(channel.name());
         this.timeoutNanos = relay.config().sendTimeout().toNanos();
     }
@@ -55,22 +66,69 @@ final class Sender {
     }
 
     long untilTimeout(long now) {
-        Send oldest = ledger.oldestSent();
+        Send oldest = destination.tracksSends() ? null : ledger.oldestSent();
         return oldest == null ? Long.MAX_VALUE : timeoutNanos - (now - oldest.sentAt);
     }
 
-    /** Sends whole chains if the channel pipelines. Otherwise each event follows its predecessor's ack. */
-    void start(Batch batch, List<Claimed> events, Set<Chain> busy, int limit) {
-        List<Send> heads =
-                batch.load(events, busy, limit, relay.failures(), event -> new Send(event, batch, mailbox, clock));
+    /** Prepares the sends of a claim, and returns the first of each chain. */
+    List<Send> load(Batch batch, Claim claim, Set<Chain> busy, int limit) {
+        List<Claimed> events = claim.events();
+        Map<Chain, Claimed> unknown = new LinkedHashMap<>();
+        List<Send> heads = batch.load(
+                events,
+                event -> isSkipped(event, busy, unknown),
+                limit,
+                relay.failures(),
+                event -> new Send(event, batch, mailbox, clock));
         relay.listeners().claimed(batch.shard.id, events.size());
-        channel.throttle().spend(batch.sendable(), clock.getAsLong());
-        if (pipelines && !batch.shard.stepwise && !channel.inTrouble()) {
+        if (!unknown.isEmpty()) {
+            // An event cannot be postponed while it has predecessors in the claim.
+            Map<Chain, Claimed> firsts =
+                    events.stream().collect(Collectors.toMap(Chain::of, event -> event, (first, later) -> first));
+            unknown.entrySet().removeIf(each -> !each.getValue().equals(firsts.get(each.getKey())));
+        }
+        List<Claimed> left = List.copyOf(unknown.values());
+        batch.shard
+                .unknown
+                .delay(left, claim.more(), clock.getAsLong())
+                .ifPresent(delay -> left.forEach(event -> postponeUnknown(batch, event, delay)));
+        return heads;
+    }
+
+    private boolean isSkipped(Claimed event, Set<Chain> busy, Map<Chain, Claimed> unknown) {
+        if (!busy.isEmpty() || !unknown.isEmpty()) {
+            Chain chain = Chain.of(event);
+            if (busy.contains(chain) || unknown.containsKey(chain)) {
+                return true;
+            }
+        }
+        if (event.fault().isPresent() || destination.whyUnknown(event.event()).isEmpty()) {
+            return false;
+        }
+        unknown.put(Chain.of(event), event);
+        return true;
+    }
+
+    private void postponeUnknown(Batch batch, Claimed event, Duration delay) {
+        String reason = destination.whyUnknown(event.event()).orElse("");
+        destination.unclaimed(event.event(), reason);
+        batch.postponeSkipped(
+                new Send(event, batch, mailbox, clock),
+                new Failed(event, false, Failed.UNKNOWN_TYPE, reason, Optional.of(delay), true));
+    }
+
+    /** Sends many events of each chain at once if the channel pipelines. Otherwise each follows its predecessor's ack. */
+    void start(Batch batch, List<Send> heads) {
+        batch.pipelined = pipelines
+                && !batch.shard.stepwise
+                && !channel.inTrouble()
+                && ledger.overdueBytes() < relay.config().batchBytes() / 2;
+        if (batch.pipelined) {
             sendAll(batch, heads);
         } else if (!heads.isEmpty()) {
             batch.shard.stepwise = false;
             heads.forEach(this::offer);
-            sendNext(batch);
+            sendReady(batch);
         }
     }
 
@@ -80,7 +138,7 @@ final class Sender {
             if (head.claimed.isReplay()) {
                 send(head);
             } else {
-                Pipeline.unroll(head, sends);
+                Pipeline.unroll(head, relay.config().batchBytes() / PIPELINE_SHARE, sends);
             }
         }
         long now = clock.getAsLong();
@@ -104,19 +162,23 @@ final class Sender {
     }
 
     private void offer(Send send) {
-        if (local) {
-            send.batch.ready.add(send);
-        } else {
+        if (send.batch.pipelined && !send.batch.shard.stepwise) {
+            sendAll(send.batch, List.of(send));
+        } else if (destination.capacity() == Destination.UNLIMITED) {
             send(send);
+        } else {
+            send.batch.ready.add(send);
         }
     }
 
-    /** The second half of the hold is left for the last local consumer, so that it finishes under the lock. */
-    private void sendNext(Batch batch) {
-        if (!batch.ready.isEmpty()
-                && batch.count(SendState.SENT) == 0
-                && untilWindowEnds(clock.getAsLong()) > relay.config().maxHold().toNanos() / 2) {
-            send(batch.ready.remove());
+    /** Starts as many sends as the destination can take now. */
+    void sendReady(Batch batch) {
+        if (!batch.ready.isEmpty() && !maySend(batch, clock.getAsLong())) {
+            batch.ready.clear();
+        }
+        while (!batch.ready.isEmpty() && destination.capacity() > 0) {
+            send(batch.ready.remove(retryIsNext));
+            retryIsNext = !retryIsNext;
         }
     }
 
@@ -157,7 +219,6 @@ final class Sender {
             Send next = mail.nextMail;
             mail.nextMail = null;
             answered(mail);
-            sendNext(mail.batch);
             mail = next;
         }
         long now = clock.getAsLong();
@@ -225,7 +286,8 @@ final class Sender {
         Trouble trouble = failures.sort(send.event, cause);
         switch (trouble) {
             case EVENT, PERMANENT ->
-                send.batch.fail(send, failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT));
+                send.batch.fail(
+                        send, send.attributed(failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT)));
             case DESTINATION ->
                 send.batch.fail(
                         send,

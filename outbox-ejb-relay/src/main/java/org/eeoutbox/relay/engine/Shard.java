@@ -14,6 +14,9 @@ final class Shard {
 
     final ShardId id;
 
+    /** For whoever has taken the shard. */
+    final UnknownEvents unknown = new UnknownEvents();
+
     State state = State.IDLE;
 
     /** Whether somebody rang for it since it was taken: its work may have come too late for the claim's reading. */

@@ -34,6 +34,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.ConsumerSupport;
 import org.eeoutbox.internal.Envelope;
@@ -168,6 +169,21 @@ class TypedConsumersTest {
 
         @Override
         public void failed(String consumer) {}
+
+        @Override
+        public Envelope unwrap(Envelope event) {
+            return event;
+        }
+
+        @Override
+        public boolean hasFired(String channel, OutboxMessage message) {
+            return false;
+        }
+
+        @Override
+        public boolean isDatabaseAvailable() {
+            return true;
+        }
 
         @Override
         public boolean resetTransaction() {

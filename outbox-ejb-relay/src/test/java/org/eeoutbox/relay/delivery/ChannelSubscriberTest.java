@@ -8,11 +8,24 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
-import org.eeoutbox.relay.consumer.FailurePolicy;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,27 +35,30 @@ import org.reactivestreams.Subscription;
 
 class ChannelSubscriberTest {
 
-    private final ConsumerThreads thread = new ConsumerThreads(Thread::new, 1);
     private final List<String> steps = new CopyOnWriteArrayList<>();
+    private final Semaphore demand = new Semaphore(0);
+    private CallScheduler scheduler;
 
-    /** Allows two attempts; the consumer fails three times. */
-    private ChannelSubscriber subscriber(FailurePolicy.Action action, Exception failure) {
-        FailurePolicy policy =
-                new FailurePolicy(new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)), action);
+    /** Allows two attempts. */
+    private ChannelSubscriber subscriber(
+            OnFailure action, OptionalInt concurrency, Function<Envelope, Optional<Throwable>> consumer) {
+        var settings = new ConsumerSettings(
+                "orders", UnknownTypes.AUTO, action, concurrency, Duration.ofHours(1), 0, Optional.empty());
+        scheduler = new CallScheduler(settings, concurrency.orElse(1), Thread::new, System::nanoTime);
         var consumers = new ChannelSubscriber.Consumers(
-                message -> {
-                    steps.add("call");
-                    if (Collections.frequency(steps, "call") <= 3) {
-                        throw failure;
-                    }
-                },
-                message -> "1",
+                message -> (Envelope) ((Message<?>) message).getPayload(),
+                (event, watch) -> consumer.apply(event).map(cause -> new Failure("billing", cause)),
                 () -> steps.add("failing"));
-        ChannelSubscriber subscriber = new ChannelSubscriber("orders", policy, thread, consumers);
+        ChannelSubscriber subscriber = new ChannelSubscriber(
+                settings, new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)), scheduler, consumers);
+        scheduler.start();
         subscriber.onSubscribe(new Subscription() {
             @Override
             public void request(long count) {
-                steps.add("request");
+                if (concurrency.isEmpty()) {
+                    steps.add("request");
+                }
+                demand.release((int) count);
             }
 
             @Override
@@ -50,8 +66,13 @@ class ChannelSubscriberTest {
                 steps.add("cancel");
             }
         });
-        thread.start();
         return subscriber;
+    }
+
+    private Message<Envelope> message(String id, String key, int bytes) {
+        Envelope event =
+                new Envelope(EventMetadata.of(Map.of("id", id, "partitionkey", key), Map.of()), new byte[bytes]);
+        return Message.of(event, () -> step("ack" + id), cause -> step("nack" + id));
     }
 
     private CompletionStage<Void> step(String name) {
@@ -59,29 +80,82 @@ class ChannelSubscriberTest {
         return new CompletableFuture<>();
     }
 
-    @AfterEach
-    void stop() {
-        thread.stop();
+    private void send(ChannelSubscriber subscriber, Message<?> message) {
+        await().pollInterval(Duration.ofMillis(1)).until(demand::tryAcquire);
+        subscriber.onNext(message);
     }
 
+    @AfterEach
+    void stop() {
+        scheduler.stop();
+    }
+
+    /** The consumer fails three times. */
     @ParameterizedTest
     @CsvSource({
-        "RETRY, 23505, call call call call ack",
-        "NACK, 23505, call call nack",
-        "SKIP, 23505, call call ack",
-        "SKIP, 08006, call call call call ack"
+        "RETRY, false, call call call call ack",
+        "NACK, false, call call nack",
+        "SKIP, false, call call ack",
+        "SKIP, true, call call call call ack"
     })
-    void theChannelContinuesAfterAFailure(FailurePolicy.Action action, String sqlState, String expected) {
-        subscriber(action, new SQLException("failed", sqlState))
-                .onNext(Message.of("", () -> step("ack"), cause -> step("nack")));
+    void theChannelContinuesAfterAFailure(OnFailure action, boolean outage, String expected) {
+        Throwable failure = outage ? new OutboxStoreException("down") : new SQLException("failed", "23505");
+        subscriber(action, OptionalInt.empty(), event -> {
+                    steps.add("call");
+                    return Optional.of(failure).filter(each -> Collections.frequency(steps, "call") <= 3);
+                })
+                .onNext(message("", "a", 0));
 
         await().untilAsserted(() -> assertThat(String.join(" ", steps)).isEqualTo("request " + expected + " request"));
     }
 
     @Test
     void aStreamThatEndsIsReported() {
-        subscriber(FailurePolicy.Action.RETRY, new IOException()).onError(new IOException("gone"));
+        subscriber(OnFailure.RETRY, OptionalInt.empty(), event -> Optional.empty())
+                .onError(new IOException("gone"));
 
         await().untilAsserted(() -> assertThat(steps).contains("failing"));
+    }
+
+    @Test
+    void otherAggregatesPassAFailingOneButNoAckDoes() {
+        AtomicBoolean broken = new AtomicBoolean(true);
+        List<String> effects = new CopyOnWriteArrayList<>();
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, OptionalInt.of(2), event -> {
+            if (event.metadata().id().equals("1") && broken.get()) {
+                return Optional.of(new IOException());
+            }
+            effects.add(event.metadata().id());
+            return Optional.empty();
+        });
+        List<String> keys = List.of("a", "b", "a", "b", "b");
+        for (int i = 0; i < keys.size(); i++) {
+            send(subscriber, message(Integer.toString(i + 1), keys.get(i), 0));
+        }
+
+        await().untilAsserted(() -> assertThat(effects).containsExactly("2", "4", "5"));
+        assertThat(steps).isEmpty();
+        broken.set(false);
+        await().untilAsserted(() -> assertThat(steps).containsExactly("ack1", "ack2", "ack3", "ack4", "ack5"));
+        assertThat(effects).containsExactly("2", "4", "5", "1", "3");
+    }
+
+    @Test
+    void readingAheadStopsAtSixteenMebibytes() {
+        AtomicBoolean broken = new AtomicBoolean(true);
+        AtomicInteger calls = new AtomicInteger();
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, OptionalInt.of(2), event -> {
+            calls.incrementAndGet();
+            return broken.get() ? Optional.of(new IOException()) : Optional.empty();
+        });
+        for (int i = 0; i < 16; i++) {
+            send(subscriber, message(Integer.toString(i), "a", 1 << 20));
+        }
+
+        int before = calls.get();
+        await().until(() -> calls.get() > before + 2);
+        assertThat(demand.availablePermits()).isZero();
+        broken.set(false);
+        await().until(() -> demand.availablePermits() == 1);
     }
 }

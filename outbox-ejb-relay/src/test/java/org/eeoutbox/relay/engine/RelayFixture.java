@@ -27,6 +27,7 @@ abstract class RelayFixture {
     final AtomicLong ahead = new AtomicLong();
     final InMemoryStore store = new InMemoryStore(() -> System.nanoTime() + ahead.get());
     final Events events = new Events();
+    volatile boolean poolExhausted;
     final List<Thread> threads = new ArrayList<>();
     private final AtomicInteger spareShard = new AtomicInteger(1000);
     private final List<Relay> relays = new ArrayList<>();
@@ -73,7 +74,9 @@ abstract class RelayFixture {
                         () -> System.nanoTime() + ahead.get(),
                         () -> ThreadLocalRandom.current().nextDouble(),
                         RelayFixture::classify,
-                        listeners));
+                        listeners,
+                        new Backpressure(
+                                new AdaptiveThrottle(() -> System.nanoTime() + ahead.get()), () -> poolExhausted)));
         relays.add(relay);
         return relay;
     }

@@ -5,29 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.Test;
 
 /** The engine on a channel whose events the application processes itself. */
 class RelayLocalTest extends RelayFixture {
 
     private final Broker consumers = new Broker();
-    private volatile boolean poolExhausted;
 
+    /** Has one thread. */
     private final Publisher local = new Publisher() {
+        private final Destination destination = new Destination() {
+            @Override
+            public int capacity() {
+                return 1 - consumers.open();
+            }
+
+            @Override
+            public boolean tracksSends() {
+                return true;
+            }
+
+            @Override
+            public void poolExhausted() {
+                consumers.confirmAll();
+            }
+        };
+
         @Override
         public CompletionStage<Void> publish(OutboxEvent event) {
             return consumers.publish(event);
         }
 
         @Override
-        public boolean isLocal(String channel) {
-            return true;
-        }
-
-        @Override
-        public boolean needsConnection(String channel) {
-            return poolExhausted;
+        public Destination destination(String channel) {
+            return destination;
         }
     };
 
@@ -50,13 +61,7 @@ class RelayLocalTest extends RelayFixture {
     void aClaimGivesItsConnectionToAConsumerThatWaitsForOne() {
         store.append(SHARD, "a");
         poolExhausted = true;
-
-        Relay relay = started(local, CONFIG, new RelayListener() {
-            @Override
-            public void holdEnded(ShardId shard, int unanswered) {
-                consumers.confirmAll();
-            }
-        });
+        Relay relay = started(local, CONFIG);
 
         drained(List.of(relay));
         assertThat(consumers.handedOver()).hasSize(1);

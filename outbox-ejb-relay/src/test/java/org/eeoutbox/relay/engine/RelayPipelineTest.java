@@ -6,12 +6,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.broker.SendAbortedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,5 +148,61 @@ class RelayPipelineTest extends RelayFixture {
         beatUntil(relay, () -> !lists.isEmpty());
         assertThat(lists).containsExactly(expected);
         return relay;
+    }
+
+    /** With the default limits. A leaderless partition acks nothing until the send timeout. */
+    @Test
+    void largeEventsThatAreNeverAckedDoNotFillTheWorker() {
+        Broker kafka = new Broker();
+        kafka.behaviour = (self, event) -> {
+            if (!event.message().aggregateId().startsWith("dead")) {
+                self.confirm(event);
+            }
+        };
+        Publisher pipelining = new Publisher() {
+            @Override
+            public CompletionStage<Void> publish(OutboxEvent event) {
+                return kafka.publish(event);
+            }
+
+            @Override
+            public boolean pipelines(String channel) {
+                return true;
+            }
+
+            @Override
+            public List<CompletionStage<Void>> publishAll(List<OutboxEvent> all) {
+                return all.stream().map(kafka::publish).toList();
+            }
+        };
+        Relay relay = started(
+                pipelining,
+                new RelayConfig(
+                        1000,
+                        8 << 20,
+                        Duration.ofSeconds(5),
+                        Duration.ofDays(1),
+                        CONFIG.minDelay(),
+                        CONFIG.maxDelay(),
+                        1,
+                        CONFIG.retry(),
+                        Map.of()));
+        String payload = "x".repeat(500_000);
+        for (int shard = 0; shard < 2; shard++) {
+            String dead = "dead" + shard;
+            for (int sequence = 1; sequence <= 20; sequence++) {
+                store.append(new ShardId(CHANNEL, shard), dead, sequence, payload);
+            }
+            beatUntil(
+                    relay,
+                    () -> kafka.handedOver().stream()
+                            .anyMatch(event -> event.message().aggregateId().equals(dead)));
+        }
+        for (int sequence = 1; sequence <= 20; sequence++) {
+            store.append(new ShardId(CHANNEL, 5), "healthy", sequence, payload);
+        }
+
+        beatUntil(relay, () -> kafka.arrived().size() == 20);
+        assertThat(kafka.firstArrivalsInOrder()).isTrue();
     }
 }

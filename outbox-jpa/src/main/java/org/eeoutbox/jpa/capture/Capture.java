@@ -64,6 +64,9 @@ public class Capture implements Outbox {
     private Protection protection;
 
     @Inject
+    private FiredTypes fired;
+
+    @Inject
     @Any
     private Instance<Object> beans;
 
@@ -164,6 +167,7 @@ public class Capture implements Outbox {
         }
         PendingEvent event = PendingEvent.of(message, channel, config.shards(), trace);
         current().add(event);
+        fired.add(channel, message);
         return event.id();
     }
 

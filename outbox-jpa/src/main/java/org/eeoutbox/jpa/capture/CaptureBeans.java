@@ -15,8 +15,10 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Parking;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.StoreBeans;
 import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -49,6 +51,12 @@ public class CaptureBeans {
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
                 new ConfigReader(config).flag(PayloadInspector.STRICT_KEY, false));
+    }
+
+    @Produces
+    @Singleton
+    static Parking parking(StoreSettings settings, Schema schema) {
+        return new JdbcParking(StoreBeans.relaySource(settings), schema, settings.shards());
     }
 
     @Produces

@@ -13,13 +13,17 @@ record PendingEvent(UUID id, OutboxMessage message, Instant occurredAt, ShardId 
 
     static PendingEvent of(OutboxMessage message, String channel, int shards, TraceContext trace) {
         UUID id = UuidCreator.getTimeOrderedEpoch();
-        int shard = Math.floorMod(spread(message.aggregateType(), message.aggregateId()), shards);
+        int shard = shard(message.aggregateType(), message.aggregateId(), shards);
         Map<String, String> headers = new TreeMap<>(message.headers());
         Map<String, String> traced = trace.headers(new TraceContext.Created(message, id.toString(), channel));
         if (length(headers) + length(traced) <= OutboxMessage.MAX_HEADERS) {
             headers.putAll(traced);
         }
         return new PendingEvent(id, message, Instant.now(), new ShardId(channel, shard), headers);
+    }
+
+    static int shard(String aggregateType, String aggregateId, int shards) {
+        return Math.floorMod(spread(aggregateType, aggregateId), shards);
     }
 
     private static int length(Map<String, String> headers) {

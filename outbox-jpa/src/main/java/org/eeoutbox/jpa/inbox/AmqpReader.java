@@ -4,6 +4,7 @@ import static org.eeoutbox.jpa.inbox.Reflection.call;
 import static org.eeoutbox.jpa.inbox.Reflection.is;
 
 import java.util.List;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ final class AmqpReader implements HeaderReader {
     @Override
     public @Nullable Object header(Object carrier, String name) {
         return call(call(carrier, "getProperties"), "getValue", name);
+    }
+
+    @Override
+    public Iterable<?> names(Object carrier) {
+        return call(call(carrier, "getProperties"), "fieldNames") instanceof Iterable<?> names ? names : List.of();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.Envelope;
 import org.jspecify.annotations.NullMarked;
@@ -19,18 +20,21 @@ import org.jspecify.annotations.Nullable;
 final class Carriers {
 
     private final List<?> values;
-    private final Optional<StructuredEvent> structured;
 
     Carriers(Stream<?> candidates) {
         values = candidates.filter(Objects::nonNull).toList();
-        structured = values.stream()
+    }
+
+    /** Throws if the body is unreadable. */
+    private Optional<StructuredEvent> structured() {
+        return values.stream()
                 .flatMap(value -> Headers.KAFKA.structured(value).stream())
                 .findFirst();
     }
 
     /** What the transport says comes first, so that neither a body nor another header can override it. */
     Optional<ReceivedEvent> event() {
-        return structured
+        return structured()
                 .flatMap(event -> ReceivedEvent.ofCloudEvent(event.attributes()::get))
                 .or(() -> first(values.stream().filter(value -> Headers.isAuthoritative(value.getClass()))))
                 .or(() -> first(values.stream()));
@@ -42,7 +46,12 @@ final class Carriers {
                 .filter(value -> !value.equals(payload) && Headers.areIn(value.getClass()))
                 .sorted(Comparator.comparingInt(Carriers::rank))
                 .toList();
-        return TransportMetadata.envelope(carriers, structured, payload);
+        try {
+            return TransportMetadata.envelope(carriers, structured(), payload);
+        } catch (OutboxMessageException unreadable) {
+            // It stays whole, so that it can be parked. Its delivery fails with the same cause.
+            return TransportMetadata.envelope(carriers, Optional.empty(), payload);
+        }
     }
 
     /** SmallRye's metadata has no defined order. */
@@ -59,6 +68,7 @@ final class Carriers {
     /** A payload or a record as it would be in binary mode, given the type that the consumer declares for it. */
     @Nullable
     Object toBinary(@Nullable Object payload, Type declared) {
+        Optional<StructuredEvent> structured = structured();
         if (structured.isEmpty()) {
             return payload;
         }

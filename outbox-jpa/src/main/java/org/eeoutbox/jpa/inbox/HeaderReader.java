@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.inbox;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,19 @@ interface HeaderReader {
 
     @Nullable
     Object header(Object carrier, String name);
+
+    /** All headers as text, where the transport can list them. */
+    default Map<String, String> headers(Object carrier) {
+        Map<String, String> headers = new TreeMap<>();
+        names(carrier)
+                .forEach(name ->
+                        headers.compute(String.valueOf(name), (key, none) -> Headers.text(header(carrier, key))));
+        return headers;
+    }
+
+    default Iterable<?> names(Object carrier) {
+        return List.of();
+    }
 
     default @Nullable Object contentType(Object carrier) {
         return header(carrier, "content-type");

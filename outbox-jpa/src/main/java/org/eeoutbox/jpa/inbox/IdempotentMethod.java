@@ -2,12 +2,10 @@ package org.eeoutbox.jpa.inbox;
 
 import static org.eeoutbox.jpa.inbox.Reflection.is;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -17,23 +15,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.eeoutbox.EventId;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.ConsumerSignature;
 
 /** A method with {@link Idempotent}, checked: where its event's id comes from, and what it may return. Immutable. */
 final class IdempotentMethod {
 
-    private static final String MESSAGING = "org.eclipse.microprofile.reactive.messaging.";
-    private static final String MESSAGE = MESSAGING + "Message";
-    private static final Set<String> ASYNCHRONOUS =
-            Set.of("jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
-    private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
-    private static final String RETRY = "org.eclipse.microprofile.faulttolerance.Retry";
+    private static final String MESSAGE = "org.eclipse.microprofile.reactive.messaging.Message";
     private static final Set<String> UNSAFE_ACKNOWLEDGMENT = Set.of("PRE_PROCESSING", "NONE");
 
     private final Method method;
@@ -65,14 +58,13 @@ final class IdempotentMethod {
 
     /** The checked name of the method's consumer. That is all the inbox needs of a typed consumer. */
     static String consumerOf(Method method) {
-        Idempotent marker = Optional.ofNullable(method.getAnnotation(Idempotent.class))
-                .orElseGet(() -> method.getDeclaringClass().getAnnotation(Idempotent.class));
-        if (marker == null) {
-            throw problem(method, "is intercepted as @Idempotent but lacks the annotation. Annotate the method itself");
-        }
+        String consumer = new ConsumerSignature(method)
+                .idempotentName()
+                .orElseThrow(() -> problem(
+                        method, "is intercepted as @Idempotent but lacks the annotation. Annotate the method itself"));
         checkInterception(method);
-        checkConsumer(method, marker.value());
-        return marker.value();
+        checkConsumer(method, consumer);
+        return consumer;
     }
 
     /** What no subclass can override is called past all interceptors. */
@@ -145,51 +137,29 @@ final class IdempotentMethod {
     }
 
     private void checkMessaging() {
-        if (takesMessage()) {
-            refuse(TRANSACTIONAL, "so messages would be acknowledged before their transactions end. Remove that");
-            refuse(
-                    RETRY,
-                    "which never sees a failure, since the message is nacked. Take the payload or the"
-                            + " connector's record instead of a Message");
+        ConsumerSignature signature = new ConsumerSignature(method);
+        if (takesMessage() && signature.has("jakarta.transaction.Transactional")) {
+            throw problem(
+                    method,
+                    "takes a Message and is @Transactional, so messages would be acknowledged before their transactions end. Remove that");
         }
-        if (!channels().isEmpty() && isMarked(ASYNCHRONOUS)) {
+        if (takesMessage() && signature.hasFaultTolerance("Retry")) {
+            throw problem(
+                    method,
+                    "takes a Message and is @Retry, which never sees a failure, since the message is nacked. Take the payload or the connector's record instead of a Message");
+        }
+        if (!channels().isEmpty() && signature.isAsynchronous()) {
             throw problem(
                     method,
                     "is @Asynchronous, so events would be acknowledged before their transactions end. Remove that");
         }
-        for (Annotation annotation : method.getAnnotations()) {
-            String name = annotation.annotationType().getName();
-            if (name.equals(MESSAGING + "Outgoing")) {
-                throw problem(
-                        method,
-                        "is @Outgoing, and what it sends is not part of its transaction. Fire an @Outboxed event");
-            }
-            if (name.equals(MESSAGING + "Acknowledgment") && UNSAFE_ACKNOWLEDGMENT.contains(value(annotation))) {
-                throw problem(
-                        method, "has @Acknowledgment(" + value(annotation) + "), so events may be lost. Remove that");
-            }
+        if (signature.isOutgoing()) {
+            throw problem(
+                    method, "is @Outgoing, and what it sends is not part of its transaction. Fire an @Outboxed event");
         }
-    }
-
-    private void refuse(String annotation, String why) {
-        if (isMarked(Set.of(annotation))) {
-            String simple = annotation.substring(annotation.lastIndexOf('.') + 1);
-            throw problem(method, "takes a Message and is @" + simple + ", " + why);
-        }
-    }
-
-    /** The method or its class, with one of some annotations. */
-    private boolean isMarked(Set<String> annotations) {
-        return Stream.of(method.getAnnotations(), method.getDeclaringClass().getAnnotations())
-                .flatMap(Arrays::stream)
-                .anyMatch(each -> annotations.contains(each.annotationType().getName()));
-    }
-
-    private static String value(Annotation annotation) {
-        try {
-            return String.valueOf(annotation.annotationType().getMethod("value").invoke(annotation));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read an annotation's value: " + annotation, e);
+        Optional<String> unsafe = signature.acknowledgment().filter(UNSAFE_ACKNOWLEDGMENT::contains);
+        if (unsafe.isPresent()) {
+            throw problem(method, "has @Acknowledgment(" + unsafe.get() + "), so events may be lost. Remove that");
         }
     }
 
@@ -208,28 +178,7 @@ final class IdempotentMethod {
 
     /** The channels that the method reads; empty if it is not called by Reactive Messaging. */
     Set<String> channels() {
-        Set<String> channels = new TreeSet<>();
-        for (Annotation annotation : method.getAnnotations()) {
-            for (Annotation each : parts(annotation)) {
-                if (each.annotationType().getName().equals(MESSAGING + "Incoming")) {
-                    channels.add(value(each));
-                }
-            }
-        }
-        return channels;
-    }
-
-    /** The annotation itself, or what it repeats. */
-    private static List<Annotation> parts(Annotation annotation) {
-        if (annotation.annotationType().getName().endsWith("Incomings")) {
-            try {
-                return List.of((Annotation[])
-                        annotation.annotationType().getMethod("value").invoke(annotation));
-            } catch (ReflectiveOperationException e) {
-                return new ArrayList<>();
-            }
-        }
-        return List.of(annotation);
+        return new TreeSet<>(new ConsumerSignature(method).channels());
     }
 
     boolean takesMessage() {

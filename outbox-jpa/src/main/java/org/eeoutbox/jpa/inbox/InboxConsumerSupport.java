@@ -6,10 +6,13 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.ConsumerSupport;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
@@ -22,11 +25,20 @@ public class InboxConsumerSupport implements ConsumerSupport {
     private final TransactionalInbox inbox;
     private final Deliveries deliveries;
     private final ThreadTransaction transaction;
+    private final FiredTypes fired;
+    private final Schema schema;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
 
     @Inject
-    InboxConsumerSupport(TransactionalInbox inbox, Deliveries deliveries, ThreadTransaction transaction) {
+    InboxConsumerSupport(
+            TransactionalInbox inbox,
+            Deliveries deliveries,
+            ThreadTransaction transaction,
+            FiredTypes fired,
+            Schema schema) {
+        this.fired = fired;
+        this.schema = schema;
         this.transaction = transaction;
         this.inbox = inbox;
         this.deliveries = deliveries;
@@ -55,5 +67,20 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public boolean resetTransaction() {
         return transaction.reset();
+    }
+
+    @Override
+    public Envelope unwrap(Envelope event) {
+        return TransportMetadata.unwrap(event);
+    }
+
+    @Override
+    public boolean hasFired(String channel, OutboxMessage message) {
+        return fired.contains(channel, message);
+    }
+
+    @Override
+    public boolean isDatabaseAvailable() {
+        return schema.isAvailable();
     }
 }

@@ -2,7 +2,10 @@ package org.eeoutbox.jpa.inbox;
 
 import static org.eeoutbox.jpa.inbox.Reflection.call;
 
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,11 @@ final class JmsReader implements HeaderReader {
     @Override
     public @Nullable Object header(Object carrier, String name) {
         return call(carrier, "getStringProperty", name);
+    }
+
+    @Override
+    public Iterable<?> names(Object carrier) {
+        return call(carrier, "getPropertyNames") instanceof Enumeration<?> names ? Collections.list(names) : List.of();
     }
 
     @Override

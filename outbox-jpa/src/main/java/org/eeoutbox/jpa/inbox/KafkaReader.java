@@ -9,7 +9,9 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +46,21 @@ final class KafkaReader implements HeaderReader {
                 new Connector("liberty-kafka", List.of(), List.of()));
     }
 
+    @Override
+    public Map<String, String> headers(Object carrier) {
+        return record(carrier).map(KafkaRecord::headers).orElse(Map.of());
+    }
+
+    Optional<KafkaRecord> record(Object carrier) {
+        return Optional.ofNullable(is(carrier.getClass(), METADATA) ? call(carrier, "getRecord") : carrier)
+                .filter(record -> is(record.getClass(), RECORD))
+                .map(KafkaRecord::new);
+    }
+
     /** The structured-mode event in a record or its metadata. A record with an id header counts as binary mode. */
     Optional<StructuredEvent> structured(Object carrier) {
-        Object record = is(carrier.getClass(), METADATA) ? call(carrier, "getRecord") : carrier;
+        Object record = record(carrier).map(KafkaRecord::record).orElse(null);
         if (record == null
-                || !is(record.getClass(), RECORD)
                 || header(record, "ce_id") != null
                 || !StructuredEvent.isContentType(Headers.text(header(record, "content-type")))) {
             return Optional.empty();

@@ -4,22 +4,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.BrokerRecord;
 import org.eeoutbox.internal.Envelope;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a message's headers, through the readers of its transport. */
 @NullMarked
-final class TransportMetadata implements EventMetadata {
+final class TransportMetadata implements EventMetadata, BrokerRecord {
 
     private final List<?> carriers;
     private final Function<String, @Nullable Object> attributes;
 
-    private TransportMetadata(List<?> carriers, Function<String, @Nullable Object> attributes) {
+    /** May include names that have no value. */
+    private final Supplier<Stream<String>> names;
+
+    private TransportMetadata(
+            List<?> carriers, Function<String, @Nullable Object> attributes, Supplier<Stream<String>> names) {
+        this.names = names;
         this.carriers = carriers;
         this.attributes = attributes;
     }
@@ -27,8 +36,9 @@ final class TransportMetadata implements EventMetadata {
     /** All attributes come from one carrier and have one prefix, so that no other header can override them. */
     static Envelope envelope(List<?> carriers, Optional<StructuredEvent> structured, @Nullable Object payload) {
         if (structured.isPresent()) {
+            Map<String, String> unwrapped = structured.get().attributes();
             return new Envelope(
-                    new TransportMetadata(carriers, structured.get().attributes()::get),
+                    new TransportMetadata(carriers, unwrapped::get, () -> unwrapped.keySet().stream()),
                     structured.get().data(byte[].class));
         }
         for (Object carrier : carriers) {
@@ -38,15 +48,36 @@ final class TransportMetadata implements EventMetadata {
             HeaderReader reader = Headers.reader(carrier.getClass());
             Optional<String> prefix = Headers.prefix(carrier);
             if (prefix.isPresent()) {
-                TransportMetadata metadata = new TransportMetadata(carriers, name -> {
-                    Object value = reader.header(carrier, prefix.get() + name);
-                    return value == null && name.equals("datacontenttype") ? reader.contentType(carrier) : value;
-                });
+                TransportMetadata metadata = new TransportMetadata(
+                        carriers,
+                        name -> {
+                            Object value = reader.header(carrier, prefix.get() + name);
+                            return value == null && name.equals("datacontenttype")
+                                    ? reader.contentType(carrier)
+                                    : value;
+                        },
+                        () -> reader.headers(carrier).keySet().stream()
+                                .filter(name -> name.startsWith(prefix.get()))
+                                .map(name -> name.substring(prefix.get().length())));
                 Object body = reader.body(carrier);
                 return new Envelope(metadata, body == null ? bytes(payload) : body);
             }
         }
-        return new Envelope(new TransportMetadata(carriers, name -> null), bytes(payload));
+        return new Envelope(new TransportMetadata(carriers, name -> null, Stream::empty), bytes(payload));
+    }
+
+    /** Parses a structured-mode event that has no attributes yet. */
+    static Envelope unwrap(Envelope event) {
+        EventMetadata metadata = event.metadata();
+        if (metadata.attribute("id").isPresent()
+                || event.payload() == null
+                || !StructuredEvent.isContentType(
+                        metadata.header("content-type").orElse(null))) {
+            return event;
+        }
+        StructuredEvent structured = new StructuredEvent(event.payload());
+        Map<String, String> headers = new TreeMap<>(metadata.headers());
+        return new Envelope(EventMetadata.of(structured.attributes(), headers), structured.data(byte[].class));
     }
 
     private static @Nullable Object bytes(@Nullable Object payload) {
@@ -73,6 +104,37 @@ final class TransportMetadata implements EventMetadata {
         return carriers.stream()
                 .flatMap(carrier -> Stream.ofNullable(
                         Headers.text(Headers.reader(carrier.getClass()).header(carrier, name))))
+                .findFirst();
+    }
+
+    @Override
+    public Map<String, String> attributes() {
+        Map<String, String> all = new TreeMap<>(EventMetadata.super.attributes());
+        names.get().forEach(name -> attribute(name).ifPresent(value -> all.put(name, value)));
+        return all;
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        Map<String, String> all = new TreeMap<>();
+        carriers.forEach(
+                carrier -> Headers.reader(carrier.getClass()).headers(carrier).forEach(all::putIfAbsent));
+        return all;
+    }
+
+    @Override
+    public Optional<String> key() {
+        return kafka().flatMap(KafkaRecord::key);
+    }
+
+    @Override
+    public Map<String, String> details() {
+        return kafka().map(KafkaRecord::details).orElse(Map.of());
+    }
+
+    private Optional<KafkaRecord> kafka() {
+        return carriers.stream()
+                .flatMap(carrier -> Headers.KAFKA.record(carrier).stream())
                 .findFirst();
     }
 }

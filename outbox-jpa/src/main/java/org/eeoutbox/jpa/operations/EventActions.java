@@ -16,6 +16,7 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.OutboxStore.Failed;
 
 /** What can be done with one event. Each first takes the shard's lock and then looks: another may have been faster. */
 final class EventActions {
@@ -54,7 +55,7 @@ final class EventActions {
         if (row.isEmpty()
                 || !isGivenUp(row.get())
                         && !waitsAlone(row.get().info())
-                        && !isResuming(row.get().info())) {
+                        && !isNext(row.get().info())) {
             return notQuarantined(session, id, row);
         }
         return discard(session, row.get());
@@ -152,15 +153,19 @@ final class EventActions {
     }
 
     /** It has not failed, so it is treated like the first pending event of an aggregate. */
-    private static boolean isResuming(EventInfo event) {
+    private static boolean isNext(EventInfo event) {
         return event.waiting()
-                .filter(waiting -> Waiting.RESUMING.equals(waiting.reason()))
-                .isPresent();
+                        .filter(waiting ->
+                                Waiting.RESUMING.equals(waiting.reason()) || Waiting.RUNNING.equals(waiting.reason()))
+                        .isPresent()
+                || event.failure()
+                        .filter(failure -> failure.kind().equals(Failed.UNKNOWN_TYPE))
+                        .isPresent();
     }
 
     private static boolean isRepairable(EventInfo event) {
         return event.state() == EventState.QUARANTINED
-                || isResuming(event)
+                || isNext(event)
                 || event.waiting()
                         .filter(waiting -> Waiting.RETRY.equals(waiting.reason()))
                         .isPresent();

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
@@ -27,6 +29,11 @@ import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.OutboxStore.Limits;
+import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 
 /** The relay's view of the tables, by plain JDBC in local transactions at READ COMMITTED. */
@@ -196,11 +203,40 @@ public final class JdbcOutboxStore implements OutboxStore {
             }
             long version = locked ? 0 : transitions.version();
             Outcome valid = new LateAnswers(sql, dialect, shard, outcome).valid(outcome);
+            if (!locked && Transitions.needsLock(valid)) {
+                throw new ShardChanged();
+            }
             int settled = transitions.settle(valid, List.of(), history);
             if (!locked && transitions.version() != version) {
                 throw new ShardChanged();
             }
             return settled;
+        });
+    }
+
+    @Override
+    public boolean canReserve() {
+        return true;
+    }
+
+    /** A renewal changes only the event's own row, so it does not wait for the shard's lock. */
+    @Override
+    public Set<UUID> reserve(ShardId shard, Collection<Failed> running) {
+        Outcome outcome = new Outcome(List.of(), running);
+        return transaction("reserve events of " + shard, sql -> {
+            Dialect dialect = schema.dialect();
+            dialect.prepareSettlement(sql, Transitions.IDLE_TIMEOUT);
+            Transitions transitions = new Transitions(sql, dialect, shard);
+            LateAnswers current = new LateAnswers(sql, dialect, shard, outcome);
+            Outcome valid = current.valid(outcome);
+            if (!valid.failed().stream().allMatch(current::isReserved)) {
+                transitions.lock();
+                valid = new LateAnswers(sql, dialect, shard, outcome).valid(outcome);
+            }
+            transitions.settle(valid, List.of(), history);
+            return valid.failed().stream()
+                    .map(each -> each.claimed().event().id())
+                    .collect(Collectors.toSet());
         });
     }
 

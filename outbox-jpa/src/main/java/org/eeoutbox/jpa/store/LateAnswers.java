@@ -38,12 +38,31 @@ final class LateAnswers {
     private final Map<UUID, Row> waiting = new HashMap<>();
     private final Map<UUID, Row> pending = new HashMap<>();
 
+    private final Set<UUID> reserved = new HashSet<>();
+
     /** The predecessors of the answered events that are still to be published. */
     private final Set<UUID> unsettled = new HashSet<>();
 
     LateAnswers(Sql sql, Dialect dialect, ShardId shard, Outcome outcome) throws SQLException {
-        read(sql, dialect, shard, Source.DUE, rows(outcome, Row::isWaiting), waiting);
+
         read(sql, dialect, shard, Source.EVENTS, rows(outcome, row -> !row.isWaiting() || row.isParked()), pending);
+        List<Row> others = rows(
+                outcome,
+                row -> row.isWaiting() || !pending.containsKey(row.event().id()));
+        // With a reason they are looked up by id.
+        read(
+                sql,
+                dialect,
+                shard,
+                Source.DUE,
+                others.stream().map(row -> row.withReason(Waiting.RUNNING)).toList(),
+                waiting);
+        if (!waiting.isEmpty()) {
+            Where where = Where.in("id", waiting.keySet());
+            String query =
+                    "SELECT id FROM outbox_waiting" + where.text() + " AND error_kind = '" + Failed.RUNNING + "'";
+            reserved.addAll(sql.list(row -> dialect.uuid(row, 1), query, where.parameters()));
+        }
         List<UUID> predecessors = rows(outcome, row -> row.after() != null).stream()
                 .map(Row::after)
                 .toList();
@@ -74,6 +93,10 @@ final class LateAnswers {
                 .map(Row.class::cast)
                 .filter(filter)
                 .toList();
+    }
+
+    boolean isReserved(Failed failed) {
+        return reserved.contains(failed.claimed().event().id());
     }
 
     /** The answers that are about what is there now. */
@@ -108,13 +131,22 @@ final class LateAnswers {
                         .toList());
     }
 
-    /** When its claim ended, an event sent from a long queue became the first of it, or returned to outbox_event. */
+    /**
+     * When its claim ended, an event may have been reserved. One that was sent from a long queue became the first of it, or
+     * returned to outbox_event.
+     */
     private Claimed relocated(Claimed claimed) {
         Row then = (Row) claimed;
+        Row now = waiting.get(then.event().id());
+        if (reserved.contains(then.event().id())
+                && isSameContent(then, now)
+                && then.attempts() == now.attempts()
+                && then.isReplay() == now.isReplay()) {
+            return now;
+        }
         if (!then.isParked()) {
             return then;
         }
-        Row now = waiting.get(then.event().id());
         if (now == null) {
             return then.withReason(null);
         }

@@ -36,6 +36,8 @@ public final class Schema {
     /** What an event consists of, in each of the tables that it can be in, in the order of the scripts. */
     public static final String EVENT_COLUMNS = EventColumns.ALL;
 
+    private static final int VALIDATION_SECONDS = 5;
+
     private final DataSource dataSource;
     private final Set<DataSource> same =
             Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -257,6 +259,15 @@ public final class Schema {
             return known.advice(connection);
         } catch (SQLException e) {
             throw unreachable(e);
+        }
+    }
+
+    /** Whether the data source supplies a connection that works. Blocks while its pool is exhausted. */
+    public boolean isAvailable() {
+        try (Connection connection = dataSource.getConnection()) {
+            return connection.isValid(VALIDATION_SECONDS);
+        } catch (SQLException | RuntimeException e) {
+            return false;
         }
     }
 

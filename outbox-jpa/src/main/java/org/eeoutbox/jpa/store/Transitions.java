@@ -185,7 +185,9 @@ public final class Transitions {
             return quarantine(table(row), id, columns(row) + ", ?, ?, ?", attempts, kind, error);
         }
         long delay = failed.retryAfter().get().toMillis();
-        String reason = row.isReplay() ? Waiting.REPLAY : Waiting.RETRY;
+        String reason = row.isReplay()
+                ? Waiting.REPLAY
+                : failed.kind().equals(Failed.RUNNING) ? Waiting.RUNNING : Waiting.RETRY;
         if (row.isWaiting()) {
             String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
                     + ", attempts = ?, error_kind = ?, error = ? WHERE id = ?";

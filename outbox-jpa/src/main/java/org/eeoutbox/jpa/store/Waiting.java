@@ -18,5 +18,8 @@ public final class Waiting {
     /** An operator sends it once more; it stands in nobody's way. */
     public static final String REPLAY = "replay";
 
+    /** A consumer is processing it. It becomes due only if that node stops renewing its time. */
+    public static final String RUNNING = "running";
+
     private Waiting() {}
 }

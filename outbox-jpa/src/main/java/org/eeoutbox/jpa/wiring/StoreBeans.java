@@ -90,7 +90,8 @@ public class StoreBeans {
                 System::nanoTime);
     }
 
-    private static DataSource relaySource(StoreSettings config) {
+    /** The data source for local transactions. */
+    public static DataSource relaySource(StoreSettings config) {
         return ownRelaySource().orElseGet(() -> dataSource("jta-data-source", config.dataSource()));
     }
 

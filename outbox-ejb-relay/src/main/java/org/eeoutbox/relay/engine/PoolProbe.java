@@ -1,10 +1,12 @@
-package org.eeoutbox.relay.delivery;
+package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
 
 /** Finds out whether the relay's pool can supply a working connection. Thread-safe. */
+@NullMarked
 public final class PoolProbe {
 
     /** The limit while the previous query was stuck too. */
@@ -22,10 +24,6 @@ public final class PoolProbe {
     private boolean stuck;
     private long deadline;
 
-    PoolProbe(Runnable query, Executor thread, LongSupplier nanoClock) {
-        this(query, thread, nanoClock, Duration.ofSeconds(1));
-    }
-
     /** The pool counts as exhausted once the query has run for the timeout. */
     public PoolProbe(Runnable query, Executor thread, LongSupplier nanoClock, Duration timeout) {
         this.timeoutNanos = timeout.toNanos();
@@ -34,8 +32,7 @@ public final class PoolProbe {
         this.nanoClock = nanoClock;
     }
 
-    /** Runs the query on this thread. */
-    boolean isAvailable() {
+    private boolean isAvailable() {
         try {
             query.run();
             return true;

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.delivery;
+package org.eeoutbox.relay.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,93 @@
+package org.eeoutbox.relay.consumer;
+
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.internal.CurrentDelivery;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadProtector;
+import org.eeoutbox.spi.Upcaster;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one call in a request context of its own: decodes the payload, calls the bean, and redacts a failure. Thread-safe. */
+final class Invoker {
+
+    private final Instance<RequestContextController> requests;
+    private final BeanManager beanManager;
+    private final ConsumerSupport support;
+    private final PayloadDecoder decoder;
+    private final Redaction redaction;
+
+    Invoker(Instance<Object> beans, ConsumerSupport support, Config config) {
+        this.requests = beans.select(RequestContextController.class);
+        this.beanManager = beans.select(BeanManager.class).get();
+        this.support = support;
+        Instance<PayloadDeserializer> custom = beans.select(PayloadDeserializer.class);
+        List<PayloadProtector> protectors = Stream.concat(
+                        beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
+                .toList();
+        this.redaction = new Redaction(protectors);
+        this.decoder = new PayloadDecoder(
+                protectors, beans.select(Upcaster.class), custom.isUnsatisfied() ? support::fromJson : custom.get());
+    }
+
+    @Nullable
+    Object decode(Envelope event, Type type) {
+        return decoder.decode(event, type, 0);
+    }
+
+    /** Returns the failure. That may be an {@code Error}, which must not end the channel either. */
+    Optional<Throwable> call(ConsumerBean target, EventSelector.Choice choice, Call call, CallObserver observer) {
+        CallObserver.Ending ending;
+        try {
+            ending = observer.started(call);
+        } catch (RuntimeException refusal) {
+            return Optional.of(refusal);
+        }
+        Throwable failure = null;
+        try {
+            inRequest(target, choice, call);
+        } catch (Throwable e) {
+            // After a timeout or a nack, what the method throws is only a consequence.
+            Throwable cause = call.outcome().failure().orElse(e);
+            failure = redaction.appliesTo(call.event().metadata(), cause) ? RedactedException.of(cause) : cause;
+        }
+        ending.ended(failure);
+        return Optional.ofNullable(failure);
+    }
+
+    private void inRequest(ConsumerBean target, EventSelector.Choice choice, Call call) throws Exception {
+        RequestContextController request = requests.get();
+        request.activate();
+        try {
+            Object payload = payload(target, choice, call.event());
+            target.call(
+                    beanManager,
+                    support,
+                    payload,
+                    new CurrentDelivery(target.consumer().method(), call.event().metadata(), call.outcome()));
+        } finally {
+            request.deactivate();
+            requests.destroy(request);
+        }
+    }
+
+    /** Counts a failure that the inbox does not see, because it comes before the call. */
+    private @Nullable Object payload(ConsumerBean target, EventSelector.Choice choice, Envelope event) {
+        try {
+            return decoder.decode(event, choice.javaType(), choice.version());
+        } catch (RuntimeException e) {
+            target.consumer().idempotentName().ifPresent(support::failed);
+            throw e;
+        }
+    }
+}

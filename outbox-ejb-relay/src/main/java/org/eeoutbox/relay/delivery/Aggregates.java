@@ -1,0 +1,56 @@
+package org.eeoutbox.relay.delivery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.BrokerRecord;
+import org.eeoutbox.spi.Utf8;
+
+/** Finds the aggregate of a received event, whoever has sent it. */
+final class Aggregates {
+
+    /** The aggregate type of another producer's record. */
+    private static final String KEY = "key";
+
+    /** Both parts fit the outbox's columns. */
+    record Aggregate(String type, String id) {}
+
+    private Aggregates() {}
+
+    /** Empty for a record without a key, which no broker keeps in order with any other. */
+    static Optional<Aggregate> of(EventMetadata event) {
+        Optional<String> type = event.attribute("aggregatetype");
+        if (type.isPresent() && event.aggregateId().isPresent()) {
+            return event.aggregateId()
+                    .map(id -> new Aggregate(
+                            fitting(type.get(), OutboxMessage.MAX_AGGREGATE_TYPE),
+                            fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
+        }
+        return (event instanceof BrokerRecord record ? record.key() : Optional.<String>empty())
+                .or(() -> event.attribute("partitionkey"))
+                .or(() -> event.header("JMSXGroupID"))
+                .or(event::aggregateId)
+                .map(id -> new Aggregate(KEY, fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
+    }
+
+    /** The aggregate in whose order the event stands. An outbox sends its unordered events without a sequence. */
+    static Optional<Aggregate> ordering(EventMetadata event) {
+        boolean unordered = event.attribute("aggregatetype").isPresent()
+                && event.attribute("schemaversion").isPresent()
+                && event.attribute("sequence").isEmpty();
+        return unordered ? Optional.empty() : of(event);
+    }
+
+    static boolean fits(String text, int length) {
+        return !text.isBlank() && text.length() <= length && text.indexOf('\0') < 0 && Utf8.canEncode(text);
+    }
+
+    private static String fitting(String text, int length) {
+        return fits(text, length)
+                ? text
+                : UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
+    }
+}

@@ -1,0 +1,55 @@
+package org.eeoutbox.relay.delivery;
+
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.spi.EventClasses;
+import org.jspecify.annotations.Nullable;
+
+/** Classifies a consumer's failure by its causes. */
+final class Blame {
+
+    /** Connection errors, insufficient resources, a server that stops or starts, and a read-only standby. */
+    private static final Pattern SQL_STATES = Pattern.compile("08...|53...|57P0.|25006");
+
+    private static final int MAX_CAUSES = 20;
+
+    private Blame() {}
+
+    /** Whether the outbox's own data source has failed, which costs the event no attempt. */
+    static boolean isExcused(Throwable failure) {
+        return causes(failure).anyMatch(OutboxStoreException.class::isInstance);
+    }
+
+    /** Whether some database was unavailable, not necessarily ours. */
+    static boolean isConnectionFailure(Throwable failure) {
+        return causes(failure)
+                .anyMatch(cause -> cause instanceof SQLTransientConnectionException
+                        || cause instanceof SQLNonTransientConnectionException
+                        || cause instanceof SQLRecoverableException
+                        || (cause instanceof SQLException sql
+                                && (SQL_STATES
+                                                .matcher(String.valueOf(sql.getSQLState()))
+                                                .matches()
+                                        || isOfPool(sql.getCause()))));
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .map(RedactedException::original);
+    }
+
+    /** The pools of Payara and WildFly wrap a {@code ResourceException}, a class that other servers may lack. */
+    private static boolean isOfPool(@Nullable Throwable cause) {
+        return cause != null
+                && EventClasses.hierarchy(cause.getClass()).stream()
+                        .anyMatch(type -> type.getName().equals("jakarta.resource.ResourceException"));
+    }
+}

@@ -1,0 +1,372 @@
+package org.eeoutbox.relay.delivery;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.engine.WorkerThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the calls of one channel's consumers on managed threads: in order within a lane, and concurrently across lanes. A
+ * watchdog gives slow calls' places to spare threads, and enforces the timeout. Thread-safe.
+ */
+final class CallScheduler {
+
+    private static final long TICK_NANOS = 100_000_000;
+
+    /** A submitter of jobs. Each may keep all threads busy, and they take turns. */
+    final class Source {
+
+        private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+        /** Its jobs that are ready, or running and not slow. */
+        private volatile int load;
+
+        Job submit(Object lane, Job.Task task) {
+            Job job = new Job(this, lane, task);
+            locked(() -> lanes.add(job));
+            return job;
+        }
+
+        /** How many more of its jobs could start now. */
+        int capacity() {
+            return usableThreads - load;
+        }
+
+        /** The listener is run without the lock whenever the capacity may have grown. */
+        void onCapacity(Runnable listener) {
+            listeners.add(listener);
+        }
+    }
+
+    private final ConsumerSettings settings;
+    private final int concurrency;
+    private final WorkerThreads factory;
+    private final LongSupplier clock;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition work = lock.newCondition();
+    private final Condition watch = lock.newCondition();
+    private final Lanes lanes = new Lanes(this::onReady);
+    private final List<Source> sources = new CopyOnWriteArrayList<>();
+    private final Set<Run> runs = new HashSet<>();
+    private final Set<Thread> threads = new HashSet<>();
+
+    /** One for each thread that may exist, since only a thread of the application can create them. */
+    private final Deque<Executor> contexts = new ArrayDeque<>();
+
+    private final Thread watchdog;
+    private final LogLimiter limiter;
+
+    /** Those that are not occupied by slow calls. */
+    private volatile int usableThreads;
+
+    private int slowRuns;
+    private boolean watchdogIsIdle;
+    private boolean stopped;
+
+    /** Call it on a thread of the application, whose context the calls get. */
+    CallScheduler(ConsumerSettings settings, int concurrency, WorkerThreads factory, LongSupplier nanoClock) {
+        this.settings = settings;
+        this.concurrency = concurrency;
+        this.factory = factory;
+        this.clock = nanoClock;
+        this.limiter = new LogLimiter(nanoClock);
+        for (int i = 0; i < concurrency + settings.spareThreads(); i++) {
+            contexts.add(factory.parts());
+        }
+        this.watchdog = factory.newThread(this::supervise);
+    }
+
+    Source newSource() {
+        Source source = new Source();
+        sources.add(source);
+        return source;
+    }
+
+    /** Until then jobs wait, and there is no capacity. */
+    void start() {
+        watchdog.start();
+    }
+
+    private void onReady(Job job) {
+        job.source.load = job.source.load + 1;
+        work.signal();
+    }
+
+    private void unload(Job job) {
+        job.source.load = job.source.load - 1;
+    }
+
+    /** Interrupts the job's call, and drops the job. */
+    void cancel(Job job) {
+        locked(() -> {
+            job.cancelled = true;
+            runs.stream()
+                    .filter(run -> run.job.equals(job))
+                    .forEach(run -> run.interrupt(
+                            "its event was discarded, repaired or taken by another node", clock.getAsLong()));
+        });
+    }
+
+    /** The job's current call, if it is in one. */
+    Optional<SlowCall> progress(Job job) {
+        return describe(run -> run.job.equals(job)).stream().findFirst();
+    }
+
+    List<SlowCall> slowCalls() {
+        return describe(run -> run.exceeds(settings.slowAfter(), clock.getAsLong()));
+    }
+
+    private List<SlowCall> describe(Predicate<Run> which) {
+        List<SlowCall> calls = new ArrayList<>();
+        locked(() -> runs.stream()
+                .filter(which)
+                .forEach(run -> run.describe(clock.getAsLong()).ifPresent(calls::add)));
+        return calls;
+    }
+
+    private void serve(Executor context) {
+        try {
+            for (Run run = take(); run != null; run = take()) {
+                execute(run, context);
+            }
+        } finally {
+            locked(() -> {
+                threads.remove(Thread.currentThread());
+                contexts.add(context);
+                watch.signal();
+            });
+        }
+    }
+
+    /** Null if this thread is to end. */
+    private @Nullable Run take() {
+        lock.lock();
+        try {
+            while (!stopped && threads.size() <= wantedThreads()) {
+                Job job = lanes.poll();
+                if (job != null) {
+                    Run run = new Run(job, Thread.currentThread());
+                    runs.add(run);
+                    if (watchdogIsIdle) {
+                        watch.signal();
+                    }
+                    return run;
+                }
+                work.awaitUninterruptibly();
+            }
+            threads.remove(Thread.currentThread());
+            work.signal();
+            return null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
+    private void execute(Run run, Executor context) {
+        Job.Next[] next = {Job.Next.retryAfter(Duration.ofSeconds(1).toNanos())};
+        try {
+            Thread.interrupted();
+            context.execute(() -> next[0] = run.job.task.run(call -> begin(run, call)));
+        } catch (Run.Abandoned e) {
+            next[0] = Job.Next.finish(() -> {});
+        } catch (RuntimeException | Error e) {
+            ConsumerLog.UNEXPECTED.limited(limiter, "", e, settings.channel());
+        }
+        locked(() -> release(run, next[0]));
+        Runnable finish = next[0].finish();
+        if (finish != null && !run.abandoned) {
+            finish.run();
+        }
+        announceCapacity();
+    }
+
+    private CallObserver.Ending begin(Run run, Call call) {
+        locked(() -> {
+            if (run.job.cancelled || stopped) {
+                throw new Run.Abandoned();
+            }
+            if (slowRuns > 0 && runs.stream().anyMatch(other -> other.isStuckIn(call))) {
+                throw new CallTimeoutException(
+                        "The call of " + call.method() + " has exceeded '" + settings.key("timeout")
+                                + "', and is still running because it ignores the interrupt. Give its client a read timeout.");
+            }
+            run.begin(call, clock.getAsLong());
+        });
+        return failure -> {
+            locked(run::end);
+            Thread.interrupted();
+            if (run.abandoned || run.job.cancelled) {
+                throw new Run.Abandoned();
+            }
+        };
+    }
+
+    private void release(Run run, Job.Next next) {
+        runs.remove(run);
+        if (run.slow) {
+            slowRuns--;
+            countThreads();
+        } else {
+            unload(run.job);
+        }
+        if (run.abandoned) {
+            return;
+        }
+        if (next.finish() != null) {
+            lanes.finish(run.job);
+        } else {
+            lanes.delay(run.job, clock.getAsLong() + next.retryNanos());
+            watch.signal();
+        }
+    }
+
+    private int wantedThreads() {
+        return concurrency + Math.min(slowRuns, settings.spareThreads());
+    }
+
+    private void countThreads() {
+        usableThreads = wantedThreads() - slowRuns;
+    }
+
+    private void announceCapacity() {
+        sources.forEach(source -> source.listeners.forEach(Runnable::run));
+    }
+
+    private void supervise() {
+        boolean changed = true;
+        while (true) {
+            lock.lock();
+            try {
+                if (stopped) {
+                    return;
+                }
+                long now = clock.getAsLong();
+                for (Run run : runs) {
+                    changed |= inspect(run, now);
+                }
+                boolean complete = addThreads();
+                countThreads();
+                long wait = lanes.advance(now);
+                if (!changed) {
+                    watchdogIsIdle = runs.isEmpty() && complete;
+                    watch.awaitNanos(watchdogIsIdle ? wait : Math.min(wait, TICK_NANOS));
+                }
+            } catch (InterruptedException e) {
+                // Only stop() ends this thread.
+            } finally {
+                watchdogIsIdle = false;
+                lock.unlock();
+            }
+            if (changed) {
+                announceCapacity();
+                changed = false;
+            }
+        }
+    }
+
+    /** Returns whether the run has become slow. */
+    private boolean inspect(Run run, long now) {
+        settings.timeout()
+                .filter(limit -> run.exceeds(limit, now))
+                .ifPresent(limit ->
+                        run.interrupt("it has exceeded '" + settings.key("timeout") + "' (" + limit + ")", now));
+        boolean stuck = run.ignoresInterrupt(now);
+        if (stuck) {
+            // The next run fails at once where this one is stuck, and so counts the attempt and serves the others.
+            run.abandoned = true;
+            lanes.makeReady(run.job);
+        }
+        if (!stuck && !run.exceeds(settings.slowAfter(), now)) {
+            return false;
+        }
+        run.describe(now)
+                .ifPresent(call -> ConsumerLog.SLOW.limited(
+                        limiter,
+                        call.method(),
+                        () -> List.of(
+                                call.method(),
+                                call.elapsed().toSeconds(),
+                                call.eventId(),
+                                call.channel(),
+                                run.location(),
+                                settings.key("timeout"))));
+        if (run.slow) {
+            return false;
+        }
+        run.slow = true;
+        slowRuns++;
+        unload(run.job);
+        if (slowRuns >= concurrency + settings.spareThreads()) {
+            ConsumerLog.NO_THREADS.limited(limiter, "", null, settings.channel(), slowRuns, settings.key("timeout"));
+        }
+        return true;
+    }
+
+    /** Returns whether all threads that are wanted exist. */
+    private boolean addThreads() {
+        while (threads.size() < wantedThreads() && !contexts.isEmpty()) {
+            Executor context = contexts.remove();
+            try {
+                Thread thread = factory.newThread(() -> serve(context));
+                thread.start();
+                threads.add(thread);
+            } catch (RuntimeException | OutOfMemoryError e) {
+                contexts.add(context);
+                ConsumerLog.UNEXPECTED.limited(limiter, "", e, settings.channel());
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** No further call begins. */
+    void stop() {
+        locked(() -> {
+            stopped = true;
+            work.signalAll();
+            watch.signal();
+        });
+    }
+
+    /** Lets running calls finish until a {@link System#nanoTime()}, and then interrupts them. */
+    void join(long deadline) {
+        List<Thread> remaining = new ArrayList<>();
+        locked(() -> remaining.addAll(threads));
+        try {
+            for (Thread thread : remaining) {
+                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        locked(() -> runs.forEach(run -> run.interrupt("the application is stopping", clock.getAsLong())));
+    }
+
+    private void locked(Runnable action) {
+        lock.lock();
+        try {
+            action.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package org.eeoutbox.relay.delivery;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.Parking;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.RelayConfig;
+import org.eeoutbox.relay.engine.WorkerThreads;
+
+/**
+ * Delivers the events of all typed consumers of one deployment: one scheduler for each channel, fed by the relay or by a
+ * connector. Set up on a thread of the application, then started once and stopped once. Thread-safe.
+ */
+public final class DeliveryEngine {
+
+    /**
+     * What the engine takes from the relay's settings.
+     *
+     * @param source the CloudEvents source of local events
+     * @param localConcurrency the default concurrency of a local channel
+     * @param retry the attempts of a received event
+     */
+    public record Defaults(String source, int localConcurrency, RelayConfig.Retry retry) {}
+
+    private final Dispatcher dispatcher;
+    private final Defaults defaults;
+    private final Map<String, CallScheduler> schedulers = new HashMap<>();
+    private final Map<String, Delivery> deliveries = new HashMap<>();
+    private final Map<String, LocalDestination> destinations = new HashMap<>();
+    private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
+    private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
+    private volatile boolean stopping;
+
+    /** The parking is asked for only on channels with {@code on-failure=quarantine}. */
+    public DeliveryEngine(Dispatcher dispatcher, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
+        this.dispatcher = dispatcher;
+        this.defaults = defaults;
+        for (String channel : dispatcher.channels()) {
+            ConsumerSettings settings = dispatcher.settings(channel);
+            int concurrency =
+                    settings.concurrency().orElse(dispatcher.isLocal(channel) ? defaults.localConcurrency() : 1);
+            CallScheduler scheduler = new CallScheduler(settings, concurrency, threads, System::nanoTime);
+            Delivery delivery = new Delivery(channel, dispatcher, parking, () -> stopping);
+            schedulers.put(channel, scheduler);
+            deliveries.put(channel, delivery);
+            if (dispatcher.isLocal(channel)) {
+                destinations.put(
+                        channel,
+                        new LocalDestination(
+                                channel,
+                                scheduler,
+                                (event, watch) ->
+                                        delivery.toAll(Envelope.of(event, defaults.source()), observed(watch)),
+                                dispatcher::whyUnknown));
+            }
+            for (String consumer : settings.parks() ? dispatcher.consumers(channel) : List.<String>of()) {
+                String parked = Parking.channel(channel, consumer);
+                destinations.put(
+                        parked,
+                        new LocalDestination(
+                                parked,
+                                scheduler,
+                                (event, watch) ->
+                                        delivery.to(consumer, ParkedCopy.restore(event.message()), observed(watch)),
+                                event -> Optional.empty()));
+            }
+        }
+    }
+
+    /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
+    public void observe(CallObserver observer) {
+        observers.add(observer);
+    }
+
+    /** The scheduler's watch comes first, since it may refuse the call, and ends last, since it may unwind the thread. */
+    private CallObserver observed(CallObserver watch) {
+        return call -> {
+            CallObserver.Ending watched = watch.started(call);
+            Deque<CallObserver.Ending> endings = new ArrayDeque<>();
+            observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
+            return failure -> {
+                endings.forEach(ending -> quietly(() -> ending.ended(failure)));
+                watched.ended(failure);
+            };
+        };
+    }
+
+    private static void quietly(Runnable observation) {
+        try {
+            observation.run();
+        } catch (RuntimeException | LinkageError e) {
+            // An observer has no say in the delivery.
+        }
+    }
+
+    /** Adds local channels and those of parked events to the publisher of the other channels. */
+    public Publisher publisher(Publisher brokers) {
+        return new LocalPublisher(brokers, Map.copyOf(destinations));
+    }
+
+    /** Feeds a channel's consumers from a connector's stream. */
+    public void subscribe(String channel, org.reactivestreams.Publisher<? extends Message<?>> stream) {
+        Delivery delivery = requireNonNull(deliveries.get(channel));
+        var consumers = new ChannelSubscriber.Consumers(
+                dispatcher.support()::read,
+                (event, watch) -> delivery.toAll(event, observed(watch)),
+                () -> dispatcher.reportFailure(channel));
+        var subscriber = new ChannelSubscriber(
+                dispatcher.settings(channel), defaults.retry(), requireNonNull(schedulers.get(channel)), consumers);
+        subscribers.add(subscriber);
+        subscriber.subscribeTo(stream);
+    }
+
+    /** The names of each channel's consumers. */
+    public Map<String, List<String>> consumers() {
+        return dispatcher.channels().stream().collect(Collectors.toMap(channel -> channel, dispatcher::consumers));
+    }
+
+    /** The calls that have outlasted their channel's {@code slow-after}. Cheap. */
+    public List<SlowCall> slowCalls() {
+        return schedulers.values().stream()
+                .flatMap(scheduler -> scheduler.slowCalls().stream())
+                .toList();
+    }
+
+    /** No consumer is called before this. */
+    public void start() {
+        schedulers.values().forEach(CallScheduler::start);
+    }
+
+    /**
+     * Stops the relay while local consumers can still finish. From now on a failure costs its event no attempt, since the
+     * consumer's beans may be gone. Calls that run beyond the grace are interrupted.
+     */
+    public void stop(Duration grace, Runnable stopRelay) {
+        long deadline = System.nanoTime() + grace.toNanos();
+        stopping = true;
+        subscribers.forEach(ChannelSubscriber::stop);
+        try {
+            stopRelay.run();
+        } finally {
+            schedulers.values().forEach(CallScheduler::stop);
+            schedulers.values().forEach(scheduler -> scheduler.join(deadline));
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package org.eeoutbox.relay.delivery;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The order of a scheduler's jobs: only the first of each lane can run, first come, first served. Not thread-safe. */
+final class Lanes {
+
+    private final Map<Object, Queue<Job>> lanes = new HashMap<>();
+    private final Queue<Job> ready = new ArrayDeque<>();
+    private final Queue<Job> delayed = new PriorityQueue<>((one, other) -> Long.signum(one.dueAt - other.dueAt));
+    private final Consumer<Job> onReady;
+
+    Lanes(Consumer<Job> onReady) {
+        this.onReady = onReady;
+    }
+
+    void add(Job job) {
+        Queue<Job> lane = lanes.computeIfAbsent(job.lane, key -> new ArrayDeque<>(1));
+        lane.add(job);
+        if (lane.size() == 1) {
+            makeReady(job);
+        }
+    }
+
+    @Nullable
+    Job poll() {
+        return ready.poll();
+    }
+
+    /** Lets the next job of the lane run. */
+    void finish(Job job) {
+        Queue<Job> lane = requireNonNull(lanes.get(job.lane));
+        lane.remove();
+        if (lane.isEmpty()) {
+            lanes.remove(job.lane);
+        } else {
+            makeReady(lane.element());
+        }
+    }
+
+    void delay(Job job, long until) {
+        job.dueAt = until;
+        delayed.add(job);
+    }
+
+    /** Makes the due jobs ready, and returns the nanoseconds until the next is due. */
+    long advance(long now) {
+        while (!delayed.isEmpty() && delayed.element().dueAt - now <= 0) {
+            makeReady(delayed.remove());
+        }
+        return delayed.isEmpty() ? Long.MAX_VALUE : delayed.element().dueAt - now;
+    }
+
+    void makeReady(Job job) {
+        ready.add(job);
+        onReady.accept(job);
+    }
+}

@@ -1,0 +1,107 @@
+package org.eeoutbox.relay.delivery;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.relay.consumer.Call;
+import org.jspecify.annotations.Nullable;
+
+/** One execution of a job on one thread, and the clock of its current call. Guarded by the scheduler's lock. */
+final class Run {
+
+    /** How long an interrupted call gets to return before its event goes on without it. */
+    private static final long ABANDON_NANOS = 1_000_000_000;
+
+    /** Unwinds a run that must have no further effect: its job is cancelled, or has been run again by another thread. */
+    static final class Abandoned extends Error {
+
+        private static final long serialVersionUID = 1L;
+
+        Abandoned() {
+            super(null, null, false, false);
+        }
+    }
+
+    final Job job;
+    final Thread thread;
+
+    /** One of its calls has been slow, so its thread no longer counts towards the concurrency. */
+    boolean slow;
+
+    boolean abandoned;
+    private @Nullable Call call;
+    private long startedAt;
+    private boolean interrupted;
+    private long interruptedAt;
+
+    Run(Job job, Thread thread) {
+        this.job = job;
+        this.thread = thread;
+    }
+
+    void begin(Call begun, long now) {
+        call = begun;
+        startedAt = now;
+        interrupted = false;
+    }
+
+    void end() {
+        call = null;
+    }
+
+    Optional<Call> call() {
+        return Optional.ofNullable(call);
+    }
+
+    boolean exceeds(Duration limit, long now) {
+        return call != null && now - startedAt >= limit.toNanos();
+    }
+
+    Optional<SlowCall> describe(long now) {
+        return call().map(each -> new SlowCall(
+                each.channel(), each.consumer(), each.method(), each.eventId(), Duration.ofNanos(now - startedAt)));
+    }
+
+    /** Fails the current call, so that its transaction cannot commit, and interrupts it. Once for each call. */
+    void interrupt(String reason, long now) {
+        if (call != null && !interrupted) {
+            interrupted = true;
+            interruptedAt = now;
+            call.outcome()
+                    .fail(new CallTimeoutException(
+                            "The call of " + call.method() + " was interrupted: " + reason + "."));
+            thread.interrupt();
+        }
+    }
+
+    /** A blocking socket read does that. */
+    boolean ignoresInterrupt(long now) {
+        return call != null && interrupted && !abandoned && now - interruptedAt >= ABANDON_NANOS;
+    }
+
+    /** Whether this is a timed-out call of the same method with the same event, which must not be overtaken. */
+    boolean isStuckIn(Call other) {
+        return abandoned
+                && !job.cancelled
+                && call != null
+                && call.method().equals(other.method())
+                && call.eventId().equals(other.eventId())
+                && Objects.deepEquals(call.event().payload(), other.event().payload());
+    }
+
+    /** The innermost frame, and the consumer's own. */
+    String location() {
+        StackTraceElement[] frames = thread.getStackTrace();
+        String method = call().map(Call::method).orElse("");
+        return Stream.concat(
+                        Stream.of(frames).limit(1),
+                        Stream.of(frames)
+                                .filter(frame -> method.equals(frame.getClassName() + '.' + frame.getMethodName()))
+                                .limit(1))
+                .distinct()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", called from "));
+    }
+}

@@ -1,0 +1,149 @@
+package org.eeoutbox.relay.engine;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Limits;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Claims, sends, awaits and settles, one database transaction at a time. Confined to one worker. */
+@NullMarked
+final class ClaimCycle {
+
+    private static final long ACK_GAP_NANOS = 1_000_000_000;
+    private static final long POOL_CHECK_NANOS = 100_000_000;
+    private static final long NOT_EXHAUSTED = -1;
+
+    private final Channel channel;
+    private final RelayContext relay;
+    private final SendLedger ledger;
+    private final Sender sender;
+    private final ClaimSizer sizer;
+    private final Mailbox mailbox;
+    private final BooleanSupplier poolExhausted;
+
+    /** The ack count when a claim was ended to free its connection. Until it changes, claims do not wait for acks. */
+    private long acksWhenPoolExhausted = NOT_EXHAUSTED;
+
+    private int failures;
+
+    ClaimCycle(Channel channel, RelayContext relay, SendLedger ledger, Mailbox mailbox, Backpressure backpressure) {
+        this.channel = channel;
+        this.relay = relay;
+        this.ledger = ledger;
+        this.mailbox = mailbox;
+        this.sender = new Sender(channel, relay, ledger, mailbox);
+        this.sizer = new ClaimSizer(channel, relay, ledger, sender, backpressure.throttle());
+        this.poolExhausted = backpressure.poolExhausted();
+    }
+
+    Sender sender() {
+        return sender;
+    }
+
+    boolean mayClaim() {
+        return sizer.mayClaim();
+    }
+
+    /** Counts a failure, and returns how many there have been since the store last granted or refused a claim. */
+    int countFailure() {
+        return ++failures;
+    }
+
+    /** Whatever is still in flight afterwards, or was rolled back, stays in the ledger. Throws if the store fails. */
+    void run(Shard first) {
+        ClaimTransaction transaction = new ClaimTransaction(relay, ledger.reservations());
+        sender.openWindow();
+        try (transaction) {
+            // The destination works on one shard's events while the next shard is claimed.
+            for (Shard shard = first; shard != null; shard = nextShard(transaction)) {
+                claimAndSend(shard, transaction);
+                sender.receive();
+            }
+            awaitAcks(transaction);
+            settle(transaction);
+        } finally {
+            sizer.ended(transaction);
+        }
+    }
+
+    private @Nullable Shard nextShard(ClaimTransaction transaction) {
+        return sender.untilWindowEnds(now()) > 0 && sizer.mayClaimAlso(transaction)
+                ? channel.queue().take(now())
+                : null;
+    }
+
+    private void claimAndSend(Shard shard, ClaimTransaction transaction) {
+        Batch batch = ledger.open(shard);
+        // Also if the claim fails: a shard that fails again and again must not take the others with it each time.
+        shard.refusals++;
+        Set<Chain> busy = ledger.busyChains(shard);
+        Limits limits = sizer.limits(shard, transaction);
+        Optional<Claim> claim = transaction.claim(batch, busy.isEmpty() ? limits : sizer.pastBusyChains(limits));
+        if (claim.isPresent() && transaction.batches().size() == 1) {
+            sender.openWindow(); // Waiting for a connection and the first rows does not count.
+        }
+        failures = 0;
+        relay.health().answered();
+        if (claim.isPresent()) {
+            shard.refusals = 0;
+            List<Send> heads = sender.load(batch, claim.get(), busy, limits.rows());
+            sizer.claimed(shard, batch.sendable(), claim.get().more());
+            sender.start(batch, heads);
+        } else {
+            relay.listeners().heldElsewhere(shard.id);
+            ledger.close(batch);
+        }
+    }
+
+    /** Waits until the send window ends, or until acks stop coming and holding the locks no longer pays. */
+    private void awaitAcks(ClaimTransaction transaction) {
+        long acks = sender.acks();
+        long lastAckAt = now();
+        while (true) {
+            mailbox.silence();
+            sender.receive();
+            transaction.batches().forEach(sender::sendReady);
+            transaction.settle(batch -> !batch.isBusy());
+            long now = now();
+            if (sender.acks() != acks) {
+                acks = sender.acks();
+                lastAckAt = now;
+            }
+            long left = Math.min(sender.untilWindowEnds(now), relay.stop().remaining(now));
+            if (channel.destination().tracksSends()
+                    || channel.queue().untilNext(now) == 0
+                    || transaction.hasSettled()) {
+                left = Math.min(left, lastAckAt + ACK_GAP_NANOS - now);
+            }
+            if (!transaction.isBusy() || left <= 0 || mustFreeConnection(now - lastAckAt >= POOL_CHECK_NANOS)) {
+                return;
+            }
+            mailbox.await(Math.min(Math.min(left, POOL_CHECK_NANOS), sender.untilTimeout(now)));
+        }
+    }
+
+    private boolean mustFreeConnection(boolean acksOverdue) {
+        if (acksOverdue && poolExhausted.getAsBoolean()) {
+            acksWhenPoolExhausted = sender.acks();
+            channel.destination().poolExhausted();
+        }
+        return acksWhenPoolExhausted == sender.acks();
+    }
+
+    private void settle(ClaimTransaction transaction) {
+        transaction.settle(batch -> true);
+        for (Batch batch : transaction.batches()) {
+            if (batch.count(SendState.SENT) > 0 && !channel.destination().tracksSends()) {
+                relay.listeners().holdEnded(batch.shard.id, batch.count(SendState.SENT));
+            }
+        }
+    }
+
+    private long now() {
+        return relay.clock().getAsLong();
+    }
+}

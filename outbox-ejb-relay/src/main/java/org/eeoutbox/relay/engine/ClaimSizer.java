@@ -1,0 +1,111 @@
+package org.eeoutbox.relay.engine;
+
+import org.eeoutbox.spi.OutboxStore.Limits;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides whether one worker may claim, and how much: by its memory, the destination's capacity, the throttles, and
+ * whether the channel is being probed. Confined to that worker.
+ */
+@NullMarked
+final class ClaimSizer {
+
+    private static final long NOT_STALLED = -1;
+    private static final int PROBE_ROWS = 20;
+
+    /** Not one, since half of a claim is for retries. */
+    private static final int MIN_ROWS = 2;
+
+    /** More aggregates in flight make larger requests to the broker; other workers and nodes want shards too. */
+    private static final int MAX_SHARDS = 4;
+
+    private final Channel channel;
+    private final RelayContext relay;
+    private final RelayConfig config;
+    private final SendLedger ledger;
+    private final Sender sender;
+    private final AdaptiveThrottle adaptive;
+
+    /** The most events in memory. A pipelining connector takes a full batch of each shard, for fewer round trips. */
+    private final int maxEvents;
+
+    /** The ack count when a transaction ended with sends outstanding and none acked. */
+    private long acksWhenStalled = NOT_STALLED;
+
+    ClaimSizer(Channel channel, RelayContext relay, SendLedger ledger, Sender sender, AdaptiveThrottle adaptive) {
+        this.channel = channel;
+        this.relay = relay;
+        this.config = relay.config();
+        this.ledger = ledger;
+        this.sender = sender;
+        this.adaptive = adaptive;
+        this.maxEvents = config.batchSize() * (relay.publisher().pipelines(channel.name()) ? MAX_SHARDS : 1);
+    }
+
+    boolean mayClaim() {
+        return !relay.stop().requested()
+                && room() > 0
+                && ledger.bytes() < config.batchBytes()
+                && channel.destination().capacity() > 0;
+    }
+
+    /** Whether a transaction may take another shard. A channel that may be unavailable is probed with one. */
+    boolean mayClaimAlso(ClaimTransaction transaction) {
+        return mayClaim()
+                && transaction.batches().size() < MAX_SHARDS
+                && transaction.batches().stream().noneMatch(Batch::hasAbandoned)
+                && !isProbing();
+    }
+
+    /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
+    Limits limits(Shard shard, ClaimTransaction transaction) {
+        int adaptiveRows = Math.max(Shard.BURST - shard.streak, adaptive.claimSize(now()));
+        int allowed = Math.min(channel.throttle().mostRows(), adaptiveRows);
+        int rows = Math.min(Math.min(room(), config.batchSize()), allowed);
+        long bytes = config.batchBytes() - ledger.bytes();
+        if (isProbing()) {
+            return new Limits(Math.min(rows, PROBE_ROWS), bytes, config.maxHold());
+        }
+        int shards = Math.min(
+                MAX_SHARDS - transaction.batches().size(), 1 + channel.queue().ready());
+        int share = Math.max(MIN_ROWS, room() / shards);
+        return new Limits(Math.min(rows, share), Math.max(1, bytes / shards), config.maxHold());
+    }
+
+    /** Rows of busy chains must not hide the rest, so more are read than sent. */
+    Limits pastBusyChains(Limits limits) {
+        return new Limits(Math.max(limits.rows(), room() / MAX_SHARDS), limits.bytes(), limits.maxHold());
+    }
+
+    /** Charges a claim to the throttles. */
+    void claimed(Shard shard, int sendable, boolean more) {
+        channel.throttle().spend(sendable, now());
+        shard.streak = more ? Math.min(Shard.BURST, shard.streak + sendable) : 0;
+        shard.throttled = shard.streak == Shard.BURST && sendable > 0;
+        if (shard.throttled) {
+            shard.throttledUntil = adaptive.spend(sendable, now());
+        }
+    }
+
+    /** Sends without an ack may mean an outage, unless the destination knows that they are still running. */
+    void ended(ClaimTransaction transaction) {
+        if (transaction.isBusy() && !channel.destination().tracksSends()) {
+            acksWhenStalled = transaction.batches().stream().anyMatch(Batch::hasAcks) ? NOT_STALLED : sender.acks();
+        }
+    }
+
+    private boolean isProbing() {
+        if (acksWhenStalled != sender.acks() || ledger.oldestSent() == null) {
+            acksWhenStalled = NOT_STALLED;
+        }
+        return acksWhenStalled != NOT_STALLED || channel.inTrouble();
+    }
+
+    private int room() {
+        return maxEvents - ledger.events();
+    }
+
+    private long now() {
+        return relay.clock().getAsLong();
+    }
+}

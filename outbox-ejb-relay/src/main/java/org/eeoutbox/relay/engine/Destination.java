@@ -1,0 +1,51 @@
+package org.eeoutbox.relay.engine;
+
+import java.util.Optional;
+import org.eeoutbox.OutboxEvent;
+import org.jspecify.annotations.NullMarked;
+
+/** What the engine has to know about the receiver of one channel's events. The defaults describe a broker. Thread-safe. */
+@NullMarked
+public interface Destination {
+
+    /** The capacity of a destination that buffers whatever it is given. */
+    int UNLIMITED = Integer.MAX_VALUE;
+
+    /** Takes every event at once, and may lose a send without an ack or nack. */
+    Destination BROKER = new Destination() {};
+
+    /** How many more events it can start now; 0 or less if none. Must not block. */
+    default int capacity() {
+        return UNLIMITED;
+    }
+
+    /** Registers what to run, on any thread, when the capacity may have grown. */
+    default void onCapacity(Runnable wakeUp) {}
+
+    /** Why this deployment must leave an event to another one, if it must. */
+    default Optional<String> whyUnknown(OutboxEvent event) {
+        return Optional.empty();
+    }
+
+    /** No other deployment has taken an {@linkplain #whyUnknown unknown} event for some seconds. */
+    default void unclaimed(OutboxEvent event, String reason) {}
+
+    /**
+     * Whether it always knows what has become of a send. Such a send has no timeout, and when it outlasts its claim, its
+     * event is reserved in the store so that no other node sends it again.
+     */
+    default boolean tracksSends() {
+        return false;
+    }
+
+    /** What a tracked send is doing, for operators. */
+    default String progress(OutboxEvent event) {
+        return "";
+    }
+
+    /** Stops a tracked send, because an operator or another node has taken its event. */
+    default void cancel(OutboxEvent event) {}
+
+    /** A claim was ended early, because the pool has no connection left. */
+    default void poolExhausted() {}
+}

@@ -1,0 +1,42 @@
+package org.eeoutbox.relay.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.junit.jupiter.api.Test;
+
+class BlameTest {
+
+    private static final Throwable EMPTY_POOL =
+            new IllegalStateException(new SQLException("pool", new jakarta.resource.ResourceException()));
+
+    @Test
+    void whatAConsumerThrowsIsTheEventsFault() {
+        assertThat(List.of(
+                        new IOException(),
+                        new TimeoutException(),
+                        new SQLException("duplicate", "23505"),
+                        new SQLException("refused", "08001"),
+                        new StackOverflowError()))
+                .allSatisfy(failure ->
+                        assertThat(new LocalChannel().classify(failure)).contains(Trouble.EVENT));
+    }
+
+    @Test
+    void onlyTheOutboxesOwnDataSourceExcusesIt() {
+        assertThat(new LocalChannel().classify(new IllegalStateException(new OutboxStoreException("down"))))
+                .contains(Trouble.CHANNEL);
+    }
+
+    @Test
+    void connectionFailuresAreRecognised() {
+        assertThat(List.of(EMPTY_POOL, new SQLException("refused", "08001"))).allMatch(Blame::isConnectionFailure);
+        assertThat(Blame.isConnectionFailure(new SQLException("duplicate", "23505")))
+                .isFalse();
+    }
+}
