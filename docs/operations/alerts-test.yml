@@ -15,6 +15,9 @@ tests:
       - {series: 'outbox_channel_paused{channel="orders", instance="a"}', values: '0x120'}
       - {series: 'outbox_events_captured_total{channel="orders", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '0x120'}
+      - {series: 'outbox_consumer_slow_calls{channel="orders", consumer="billing"}', values: '0x120'}
+      - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+5x120'}
+      - {series: 'outbox_consumer_lag_seconds_count{channel="orders", consumer="billing"}', values: '0+10x120'}
       - {series: 'outbox_inbox_deliveries{consumer="billing", kind="processed"}', values: '0+100x120'}
     alert_rule_test:
       - {eval_time: 110m, alertname: OutboxEventsAreLate}
@@ -29,6 +32,8 @@ tests:
       - {eval_time: 110m, alertname: OutboxLogIsKept}
       - {eval_time: 110m, alertname: OutboxConsumerFails}
       - {eval_time: 110m, alertname: OutboxConsumerMissesEvents}
+      - {eval_time: 110m, alertname: OutboxConsumerIsSlow}
+      - {eval_time: 110m, alertname: OutboxConsumerLags}
   - name: nothing is well
     interval: 1m
     input_series:
@@ -44,6 +49,9 @@ tests:
       - {series: 'outbox_events_captured_total{channel="payments", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_log_retained_bytes{instance="a"}', values: '0+1000000000x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '1x120'}
+      - {series: 'outbox_consumer_slow_calls{channel="orders", consumer="billing"}', values: '1x120'}
+      - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+4000x120'}
+      - {series: 'outbox_consumer_lag_seconds_count{channel="orders", consumer="billing"}', values: '0+10x120'}
       - {series: 'outbox_inbox_deliveries{consumer="billing", kind="gap"}', values: '0+1x120'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -61,6 +69,8 @@ tests:
           - {labels: '{alertname="OutboxLogIsKept"}', value: 1}
           - {labels: '{alertname="OutboxConsumerFails"}', value: 1}
           - {labels: '{alertname="OutboxConsumerMissesEvents"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerIsSlow"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerLags"}', value: 1}
     alert_rule_test:
       - eval_time: 110m
         alertname: OutboxEventInQuarantine

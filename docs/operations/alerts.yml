@@ -78,7 +78,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.consumer }} throws exceptions; its connector may have stopped."
+          summary: "{{ $labels.consumer }} fails or hangs; its connector may have stopped."
           runbook_url: "docs/operations/runbook.md#application-errors"
       - alert: OutboxConsumerMissesEvents
         expr: sum by (consumer) (increase(outbox_inbox_deliveries{kind=~"gap|inversion"}[10m])) > 0
@@ -86,3 +86,19 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} receives events out of order."
           runbook_url: "docs/operations/runbook.md#application-errors"
+      - alert: OutboxConsumerIsSlow
+        expr: sum by (channel, consumer) (outbox_consumer_slow_calls) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.consumer }} has had slow or hanging calls on {{ $labels.channel }} for five minutes."
+          runbook_url: "docs/operations/runbook.md#slow-or-hanging-consumer"
+      - alert: OutboxConsumerLags
+        expr: >
+          sum by (channel, consumer) (rate(outbox_consumer_lag_seconds_sum[5m]))
+          / sum by (channel, consumer) (rate(outbox_consumer_lag_seconds_count[5m])) > 300
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.consumer }} processes the events of {{ $labels.channel }} more than five minutes late."
+          runbook_url: "docs/operations/runbook.md#slow-or-hanging-consumer"

@@ -19,6 +19,15 @@ public interface RelayStatus {
     Map<String, Channel> channels();
 
     /**
+     * Lists this node's slow calls of consumers.
+     *
+     * @return the longest first
+     */
+    default List<SlowCall> slowCalls() {
+        return List.of();
+    }
+
+    /**
      * One channel on this node.
      *
      * @param problem why it cannot publish, if so

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.SlowCall;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.Dispatcher;
@@ -131,10 +133,11 @@ public final class DeliveryEngine {
         return dispatcher.channels().stream().collect(Collectors.toMap(channel -> channel, dispatcher::consumers));
     }
 
-    /** The calls that have outlasted their channel's {@code slow-after}. Cheap. */
+    /** The calls that have outlasted their channel's {@code slow-after}, the longest first. */
     public List<SlowCall> slowCalls() {
         return schedulers.values().stream()
                 .flatMap(scheduler -> scheduler.slowCalls().stream())
+                .sorted(Comparator.comparing(SlowCall::elapsed).reversed())
                 .toList();
     }
 

@@ -109,6 +109,7 @@ public class RelayTimer {
         try {
             delivery = channels.consumers().engine(beans, new ManagedThreads(threads, contexts));
             delivery.ifPresent(engine -> channels.consumers().subscribe(engine, beans));
+            delivery.ifPresent(watch::include);
             startRelayAndTimers();
             delivery.ifPresent(consumers::run);
         } catch (RuntimeException e) {

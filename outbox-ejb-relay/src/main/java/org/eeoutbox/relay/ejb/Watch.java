@@ -6,34 +6,40 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.internal.SlowCall;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.health.ChannelStates;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.health.Vitals;
 import org.eeoutbox.relay.metrics.BacklogView;
+import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
 import org.eeoutbox.relay.metrics.Meter;
 import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.metrics.Metric;
 import org.eeoutbox.relay.metrics.RecentActivity;
 import org.eeoutbox.relay.metrics.RelayMetrics;
+import org.eeoutbox.relay.tracing.CallSpans;
 import org.eeoutbox.relay.tracing.SendSpans;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.CapturedEvents;
@@ -62,10 +68,24 @@ class Watch implements RelayStatus {
     private volatile RelayMetrics metrics;
     private volatile Meter meter;
     private volatile RecentActivity activity;
+    private volatile DeliveryEngine delivery;
+    private volatile ConsumerMetrics calls;
 
     @Override
     public Map<String, RelayStatus.Channel> channels() {
         return activity == null ? Map.of() : activity.report(vitals::problem);
+    }
+
+    @Override
+    public List<SlowCall> slowCalls() {
+        return delivery == null ? List.of() : delivery.slowCalls();
+    }
+
+    /** Watches the typed consumers too. To be called first. */
+    void include(DeliveryEngine engine) {
+        delivery = engine;
+        health.health().report(engine::slowCalls);
+        optional("traces", () -> CallSpans.find(beans)).ifPresent(engine::observe);
     }
 
     /** This node only stores events. */
@@ -116,6 +136,7 @@ class Watch implements RelayStatus {
                 beans.select(Rejections.class).forEach(rejections -> rejections.listen(started::rejected));
                 meter = found;
                 metrics = started;
+                measureCalls();
                 showConsumers();
                 RelayLog.METRICS.log(found.name());
             } catch (RuntimeException e) {
@@ -126,6 +147,19 @@ class Watch implements RelayStatus {
                 RelayLog.WATCH_FAILED.log(e, "metrics");
             }
         });
+    }
+
+    private void measureCalls() {
+        if (delivery != null) {
+            calls = new ConsumerMetrics(
+                    meter, delivery.consumers(), delivery::slowCalls, System::nanoTime, InstantSource.system());
+            delivery.observe(calls);
+            Set<String> withoutInbox = new TreeSet<>();
+            delivery.consumers().values().forEach(withoutInbox::addAll);
+            beans.select(InboxCounts.class).forEach(inbox -> withoutInbox.removeAll(inbox.consumers()));
+            withoutInbox.forEach(
+                    name -> meter.gauge(Metric.CONSUMER_FAILING, () -> calls.isFailing(name) ? 1 : 0, name));
+        }
     }
 
     /** Some are known only once they have called the inbox. Returns whether there are any. */
@@ -147,7 +181,10 @@ class Watch implements RelayStatus {
             String word = kind.name().toLowerCase(Locale.ROOT);
             meter.gauge(Metric.INBOX, () -> inbox.count(consumer, kind), consumer, word);
         }
-        meter.gauge(Metric.CONSUMER_FAILING, () -> inbox.isFailing(consumer) ? 1 : 0, consumer);
+        meter.gauge(
+                Metric.CONSUMER_FAILING,
+                () -> inbox.isFailing(consumer) || (calls != null && calls.isFailing(consumer)) ? 1 : 0,
+                consumer);
     }
 
     private static void show(Meter meter, Set<String> channels, ChannelStates states, BacklogView view) {

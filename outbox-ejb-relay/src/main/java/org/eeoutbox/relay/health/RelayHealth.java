@@ -1,6 +1,9 @@
 package org.eeoutbox.relay.health;
 
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eeoutbox.internal.SlowCall;
 
 /** The health of this application's relay, whether it runs or not. Safe for use by several threads. */
 public final class RelayHealth {
@@ -8,6 +11,7 @@ public final class RelayHealth {
     private volatile Vitals vitals;
     private volatile boolean off;
     private volatile String log;
+    private volatile Supplier<List<SlowCall>> slowCalls = List::of;
 
     RelayHealth() {}
 
@@ -30,6 +34,15 @@ public final class RelayHealth {
         log = text;
     }
 
+    /**
+     * Lists slow consumers in the details. They never make a check DOWN: another node would be slow too.
+     *
+     * @param calls the longest first
+     */
+    public void report(Supplier<List<SlowCall>> calls) {
+        slowCalls = calls;
+    }
+
     Verdict live() {
         return of(Vitals::live, true);
     }
@@ -40,7 +53,17 @@ public final class RelayHealth {
     }
 
     Verdict channels() {
-        return of(Vitals::channels, true);
+        Verdict verdict = of(Vitals::channels, true);
+        for (SlowCall call : slowCalls.get()) {
+            String subject = "consumer " + call.consumer();
+            if (!verdict.data().containsKey(subject)) {
+                verdict = verdict.with(
+                        subject,
+                        call.method() + " has been running for "
+                                + call.elapsed().toSeconds() + " s on channel '" + call.channel() + "'");
+            }
+        }
+        return verdict;
     }
 
     private Verdict of(Function<Vitals, Verdict> check, boolean upWithout) {

@@ -60,7 +60,26 @@ public enum Metric {
             "kind"),
     /** Whether somebody has to look after a consumer. */
     CONSUMER_FAILING(
-            Kind.GAUGE, "outbox.consumer.failing", "1 while the last delivery to the consumer has failed", "consumer"),
+            Kind.GAUGE,
+            "outbox.consumer.failing",
+            "1 while the last delivery to the consumer has failed, or a call has been running for a minute",
+            "consumer"),
+    /** From the start of a call to its end, whatever the outcome. */
+    CALL_TIME(Kind.TIMER, "outbox.consumer.call", "Duration of a consumer's calls", "channel", "consumer"),
+    /** From the event's time to the end of a successful call. */
+    CONSUMER_LAG(
+            Kind.TIMER,
+            "outbox.consumer.lag",
+            "Time from an event's occurrence until the consumer has processed it",
+            "channel",
+            "consumer"),
+    /** Calls that are still running. */
+    SLOW_CALLS(
+            Kind.GAUGE,
+            "outbox.consumer.slow.calls",
+            "Running calls that have outlasted slow-after",
+            "channel",
+            "consumer"),
     /** Whether the adapter is at work. */
     LOG_FOLLOWED(Kind.GAUGE, "outbox.log.followed", "1 while this node streams the WAL"),
     /** What is to be read. */

@@ -14,6 +14,7 @@ import jakarta.inject.Inject;
 import jakarta.json.bind.JsonbBuilder;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.config.Config;
@@ -42,6 +44,8 @@ import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which methods the outbox takes over from SmallRye, and what they receive; in Weld. */
 class TypedConsumersTest {
@@ -325,6 +329,29 @@ class TypedConsumersTest {
         Map<String, String> attributes = new HashMap<>();
         config.getPropertyNames().forEach(name -> attributes.put(name, config.getValue(name, String.class)));
         return attributes;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"client.id, true", "group.id, false"})
+    void aGroupThatIsNamedAfterAClassIsReportedWithTheLineToSet(String attribute, boolean warned) {
+        List<String> log = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.consumer");
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        try {
+            start(
+                    List.of(Raw.class, Pojo.class, OwnTopic.class),
+                    IN + "connector",
+                    "keeping-kafka",
+                    IN + attribute,
+                    "mine");
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(log)
+                .filteredOn(line -> line.startsWith("OUTBOX-336"))
+                .hasSize(warned ? 1 : 0)
+                .allMatch(line -> line.endsWith(IN + "group.id=" + Pojo.class.getName() + ".in"));
     }
 
     @Test

@@ -62,10 +62,11 @@ class WatchIT {
     static WebArchive war() {
         TestWar war = new TestWar()
                 .outbox()
-                .classes(WatchedResource.class, Stubborn.class, Hearing.class, Consumed.class)
+                .classes(WatchedResource.class, Stubborn.class, Hearing.class, Consumed.class, Relaying.class)
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
-                .config("outbox.channels", "watched,quiet")
+                .config("outbox.channels", "watched,quiet,chain")
+                .config("outbox.consumer.chain.slow-after", "100ms")
                 .config("outbox.health.channels", "readiness")
                 .config("outbox.payload.max-bytes", "4000000")
                 .config("outbox.attempts.min-delay", "PT1H")
@@ -259,6 +260,42 @@ class WatchIT {
                                 .extracting(Span.Link::getSpanId)
                                 .contains(create.getSpanId())));
         assertThat(named(SPANS.spansOf(trace), "process").getParentSpanId()).isEqualTo(create.getSpanId());
+    }
+
+    @Test
+    void aConsumersSpanAndItsEventsContinueTheTrace() throws Exception {
+        String trace = UUID.randomUUID().toString().replace("-", "");
+
+        post("chain/forward/commit/traced", trace);
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(SPANS.spansOf(trace))
+                        .extracting(Span::getName)
+                        .filteredOn(name -> name.endsWith(" chain"))
+                        .containsExactlyInAnyOrder("create chain", "process chain", "create chain"));
+        Span process = named(SPANS.spansOf(trace), "process chain");
+        assertThat(SPANS.spansOf(trace))
+                .filteredOn(span -> span.getName().equals("create chain"))
+                .anyMatch(span -> span.getSpanId().equals(process.getParentSpanId()))
+                .anyMatch(span -> span.getParentSpanId().equals(process.getSpanId()));
+        Map<String, String> relaying = Map.of("channel", "chain", "consumer", "relaying");
+        await().untilAsserted(() -> assertThat(List.of("call", "lag"))
+                .allMatch(name -> scrape().value("outbox_consumer_" + name + "_seconds_count", relaying) == 1));
+    }
+
+    @Test
+    void aHangingCallIsNamedInHealthAndMetrics() throws Exception {
+        Map<String, String> hanging = Map.of("channel", "chain", "consumer", "Relaying");
+
+        post("chain/hang/commit/hanging");
+        await().atMost(Duration.ofSeconds(30)).until(() -> scrape().value("outbox_consumer_slow_calls", hanging) == 1);
+        String health = http.send(
+                        HttpRequest.newBuilder(root().resolve("health")).build(), BodyHandlers.ofString())
+                .body();
+        assertThat(health).contains("Relaying.hang has been running");
+
+        post("relaying");
+        await().atMost(Duration.ofSeconds(30)).until(() -> scrape().value("outbox_consumer_slow_calls", hanging) == 0);
     }
 
     private static Span named(List<Span> spans, String name) {

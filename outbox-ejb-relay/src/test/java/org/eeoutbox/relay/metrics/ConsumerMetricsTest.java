@@ -1,0 +1,79 @@
+package org.eeoutbox.relay.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.SlowCall;
+import org.eeoutbox.relay.consumer.Call;
+import org.junit.jupiter.api.Test;
+
+class ConsumerMetricsTest {
+
+    private final Map<Metric, List<Long>> recorded = new HashMap<>();
+    private final Map<Metric, DoubleSupplier> gauges = new HashMap<>();
+    private final List<SlowCall> slow = new ArrayList<>();
+    private final AtomicLong now = new AtomicLong();
+    private final ConsumerMetrics metrics = new ConsumerMetrics(
+            new Meter() {
+                @Override
+                public String name() {
+                    return "test";
+                }
+
+                @Override
+                public LongConsumer recorder(Metric metric, String... values) {
+                    return recorded.computeIfAbsent(metric, key -> new ArrayList<>())::add;
+                }
+
+                @Override
+                public void gauge(Metric metric, DoubleSupplier value, String... values) {
+                    gauges.put(metric, value);
+                }
+
+                @Override
+                public void close() {}
+            },
+            Map.of("orders", List.of("billing")),
+            () -> slow,
+            now::get,
+            () -> Instant.EPOCH.plusSeconds(3));
+
+    private void call(Throwable failure) {
+        Envelope event = new Envelope(EventMetadata.of(Map.of("time", Instant.EPOCH.toString()), Map.of()), null);
+        var ending = metrics.started(new Call("orders", "billing", "Billing.on", event, null));
+        now.addAndGet(7);
+        ending.ended(failure);
+    }
+
+    @Test
+    void everyCallIsTimedAndASuccessfulOneGivesTheLag() {
+        call(new IOException());
+        assertThat(metrics.isFailing("billing")).isTrue();
+        call(null);
+
+        assertThat(metrics.isFailing("billing")).isFalse();
+        assertThat(recorded)
+                .isEqualTo(Map.of(Metric.CALL_TIME, List.of(7L, 7L), Metric.CONSUMER_LAG, List.of(3_000_000_000L)));
+    }
+
+    @Test
+    void aSlowCallCountsAsFailingAfterAMinute() {
+        slow.add(new SlowCall("orders", "billing", "Billing.on", "1", Duration.ofSeconds(59)));
+        assertThat(gauges.get(Metric.SLOW_CALLS).getAsDouble()).isOne();
+        assertThat(metrics.isFailing("billing")).isFalse();
+
+        slow.add(new SlowCall("orders", "billing", "Billing.on", "2", Duration.ofSeconds(60)));
+        assertThat(metrics.isFailing("billing")).isTrue();
+    }
+}
