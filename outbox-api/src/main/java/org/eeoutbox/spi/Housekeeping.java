@@ -12,4 +12,12 @@ public interface Housekeeping {
      *     call goes on
      */
     void run();
+
+    /**
+     * Called instead of {@link #run} on a node that only stores events. Reminds other applications that share the tables
+     * of this one's retention settings, and removes nothing but what waits for its own archive.
+     *
+     * @throws org.eeoutbox.OutboxStoreException as {@link #run} does
+     */
+    default void renew() {}
 }

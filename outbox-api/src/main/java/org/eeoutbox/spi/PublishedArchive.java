@@ -6,7 +6,8 @@ import org.eeoutbox.OutboxEvent;
 
 /**
  * Takes published events before their retention ends and they are removed. A CDI bean of this type in the application
- * is called by the relay's timer, outside any transaction, by one node at a time.
+ * is called by the relay's timer, outside any transaction, by one node at a time. If applications share the tables,
+ * it gets no events of channels that only the others use.
  */
 @FunctionalInterface
 public interface PublishedArchive {

@@ -12,13 +12,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
+import org.eeoutbox.jpa.retention.Application;
+import org.eeoutbox.jpa.retention.Registration;
+import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +91,8 @@ abstract class DoctorContract {
     /** The user olga has the operator's role only. */
     void assertOperatorPrivileges() throws SQLException {
         Answer healthy = run("doctor --user olga");
-        assertThat(healthy.out()).contains("ok       privileges", "ok       unread", "skipped  transactions");
+        assertThat(healthy.out())
+                .contains("ok       privileges", "ok       unread", "ok       retention", "skipped  transactions");
         assertThat(healthy.exitCode()).as(healthy.out()).isZero();
         assertThat(findings("privileges", "--role application,relay,operator,eraser"))
                 .isEmpty();
@@ -100,6 +108,45 @@ abstract class DoctorContract {
     @AfterEach
     void emptyTables() throws SQLException {
         script("DELETE FROM outbox_event;\nDELETE FROM outbox_waiting;\nDELETE FROM outbox_channel");
+    }
+
+    @Test
+    void findsAStoppedApplicationThatKeepsOldRows() throws SQLException {
+        register("running", 14);
+        register("previous", 14);
+        register("outbox_legacy", 90);
+        assertThat(findings("retention")).isEmpty();
+
+        sql.update("UPDATE outbox_inbox_sequence SET sequence_before = 0 WHERE source <> 'running'");
+        String finding = findings("retention");
+        assertThat(finding)
+                .hasLineCount(1)
+                .contains("warning The application 'outbox_legacy'", "outbox.inbox.retention=90d")
+                .doesNotContain("audit");
+
+        Sql.verbatim(sql.connection()).execute(finding.substring(finding.lastIndexOf(": ") + 2));
+        assertThat(findings("retention")).isEmpty();
+        assertThat(sql.strings("SELECT DISTINCT source FROM outbox_inbox_sequence"))
+                .containsExactlyInAnyOrder("running", "previous");
+    }
+
+    private void register(String name, int inboxDays) throws SQLException {
+        DataSource source = dataSource();
+        RetentionPeriods periods =
+                new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(inboxDays));
+        new Registration(
+                        new Application(name, Set.of("orders"), periods, List.of(), "", true),
+                        Optional.of(source),
+                        new Schema(source, Schema.Mode.VALIDATE, new TableNames(null, "shop_")))
+                .renew();
+    }
+
+    private DataSource dataSource() throws SQLException {
+        String url = environment.get("OUTBOX_URL");
+        Properties login = new Properties();
+        login.setProperty("user", environment.get("OUTBOX_USER"));
+        login.setProperty("password", environment.get("OUTBOX_PASSWORD"));
+        return DriverDataSource.of(DriverManager.getDriver(url), url, login);
     }
 
     @Test

@@ -200,6 +200,8 @@ public class RelayTimer {
                 alone(reading, () -> reader.forEach(ExternalReader::follow));
             } else if (watch.showConsumers() || relay != null || channels.mode() == RelayMode.EXTERNAL) {
                 alone(cleaning, () -> housekeeping.forEach(Housekeeping::run));
+            } else {
+                alone(cleaning, () -> housekeeping.forEach(Housekeeping::renew));
             }
         });
     }

@@ -10,7 +10,9 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.inject.Singleton;
 import jakarta.persistence.Entity;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
@@ -24,6 +26,7 @@ import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
+import org.eeoutbox.spi.RelayMode;
 
 /** Makes capture's own parts into beans, and checks the event classes when the application starts. */
 @ApplicationScoped
@@ -78,6 +81,11 @@ public class CaptureBeans {
                         .getOptionalValue("outbox.schema", String.class)
                         .isEmpty();
         Runnable firstUse = () -> ifAvailable(() -> capture.checkUnit(unit));
+        Set<String> traits = new HashSet<>();
+        traits.add(unit.name());
+        traits.add(RelayMode.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)))
+                .name());
+        extension.types().forEach(type -> traits.add(type.eventClass().getName()));
         return new StoreSettings(
                 unit.dataSource(),
                 config.channels(),
@@ -86,7 +94,8 @@ public class CaptureBeans {
                 config.retention(),
                 config.tables(),
                 extension.reader(),
-                unit.generatesTables() ? Optional.of(firstUse) : Optional.empty());
+                unit.generatesTables() ? Optional.of(firstUse) : Optional.empty(),
+                traits);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.dialect;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -23,15 +24,20 @@ public interface RetentionDialect {
         <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException;
     }
 
-    /** Hands all rows of a history table to the application's archives. */
+    /** Hands the rows of a history table, up to a time, to the application's archives. */
     interface Archiver {
-        void archive(Sql sql, String table) throws SQLException;
+        void archive(Sql sql, String table, Instant until) throws SQLException;
     }
 
     /** The storage behind outbox_published. */
     interface HistoryTables {
-        /** Drops what can go as a whole, and returns the tables whose old rows must be deleted in batches. */
-        List<String> rotate() throws SQLException;
+        /**
+         * Drops what can go as a whole, and returns the tables whose old rows must be deleted in batches.
+         *
+         * @param retention how long new rows will be kept
+         * @param before only rows published before this time may go
+         */
+        List<String> rotate(Duration retention, Instant before, Archiver archiver) throws SQLException;
     }
 
     /** The progress of an external publisher. Not thread-safe. */
@@ -51,13 +57,17 @@ public interface RetentionDialect {
     /** Deletes up to {@code limit} rows of outbox_inbox_sequence last seen more than {@code days} days ago. */
     int forgetSequences(Sql sql, long days, int limit) throws SQLException;
 
-    default HistoryTables history(Runner runner, Names names, Duration retention, Archiver archiver) {
-        return () -> List.of("outbox_published");
+    default HistoryTables history(Runner runner, Names names) {
+        return (retention, before, archiver) -> List.of("outbox_published");
     }
 
     /** Empty if the database cannot report what an external reader has acked. */
     default Optional<ReaderProgress> readerProgress(
-            Runner runner, String slot, String publication, boolean history, LongSupplier nanoClock) {
+            Runner runner,
+            String slot,
+            String publication,
+            LocalTransaction.Work<Boolean> history,
+            LongSupplier nanoClock) {
         return Optional.empty();
     }
 

@@ -3,9 +3,9 @@ package org.eeoutbox.jpa.retention;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.Migrations;
@@ -35,9 +35,15 @@ final class CounterExpiry {
     private static final String BY_KEY = " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ?";
     private static final String UNCHANGED = BY_KEY + " AND last_sequence = ?";
 
-    private record Counter(String channel, String type, String id, long sequence, boolean marked, boolean old) {
+    private record Counter(
+            String channel,
+            String type,
+            String id,
+            long sequence,
+            boolean marked,
+            @Nullable Instant idleSince) {
 
-        static Counter of(ResultSet row) throws SQLException {
+        static Counter of(Sql sql, ResultSet row) throws SQLException {
             long sequence = row.getLong(4);
             return new Counter(
                     row.getString(1),
@@ -45,7 +51,7 @@ final class CounterExpiry {
                     row.getString(3),
                     sequence,
                     row.getLong(5) == sequence,
-                    row.getBoolean(6));
+                    sql.instant(row, 6));
         }
     }
 
@@ -64,12 +70,12 @@ final class CounterExpiry {
     }
 
     /** Does one transaction's work, and returns whether more is due. */
-    synchronized boolean step(Sql sql) throws SQLException {
+    synchronized boolean step(Sql sql, RetentionRules rules) throws SQLException {
         if (nanoClock.getAsLong() - nextPass < 0) {
             return false;
         }
         Migrations.require(sql, SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
-        if (visitCounters(sql) || deleteSkipMarkers(sql)) {
+        if (visitCounters(sql, rules) || deleteSkipMarkers(sql)) {
             return true;
         }
         last = null;
@@ -79,7 +85,7 @@ final class CounterExpiry {
         return false;
     }
 
-    private boolean visitCounters(Sql sql) throws SQLException {
+    private boolean visitCounters(Sql sql, RetentionRules rules) throws SQLException {
         List<Counter> page = nextPage(sql);
         long floor = SequenceFloor.START.read(sql);
         long highest = page.stream().mapToLong(Counter::sequence).max().orElse(0);
@@ -90,7 +96,9 @@ final class CounterExpiry {
             return true;
         }
         for (Counter counter : page) {
-            if (counter.sequence() <= floor && (!counter.marked() || counter.old())) {
+            Instant since = counter.idleSince();
+            boolean expired = since != null && rules.isCounterExpired(counter.channel(), since, period);
+            if (counter.sequence() <= floor && (!counter.marked() || expired)) {
                 markOrDelete(sql, counter);
             }
         }
@@ -105,14 +113,9 @@ final class CounterExpiry {
         Where after = last == null
                 ? Where.of("TRUE")
                 : schema.dialect().countersAfter(last.channel(), last.type(), last.id());
-        String query = "SELECT " + KEY + ", last_sequence, idle_sequence, idle_since < "
-                + sql.syntax().later() + " FROM outbox_aggregate" + after.text() + " ORDER BY " + KEY
-                + sql.syntax().limit(PAGE);
-        return sql.list(
-                Counter::of,
-                query,
-                Stream.concat(Stream.of(-period.toMillis()), after.values().stream())
-                        .toArray());
+        String query = "SELECT " + KEY + ", last_sequence, idle_sequence, idle_since FROM outbox_aggregate"
+                + after.text() + " ORDER BY " + KEY + sql.syntax().limit(PAGE);
+        return sql.list(row -> Counter.of(sql, row), query, after.parameters());
     }
 
     /** Never waits for a counter: a locked one is in use, and waiting could deadlock with the application. */

@@ -79,7 +79,12 @@ public final class ReadEvents implements ExternalReader {
     private RetentionDialect.ReaderProgress newProgress() {
         boolean history = !tables.history().isZero();
         return schema.dialect()
-                .readerProgress(transactions, reader.slot(), reader.publication(), history, nanoClock)
+                .readerProgress(
+                        transactions,
+                        reader.slot(),
+                        reader.publication(),
+                        sql -> history || RuleTable.hasExternalHistory(sql),
+                        nanoClock)
                 .orElseThrow(() -> new OutboxConfigurationException(
                         "'outbox.relay=external' works with PostgreSQL only, because it tracks the reader's "
                                 + "replication slot. Use the outbox's own relay with this database."));

@@ -3,10 +3,12 @@ package org.eeoutbox.jpa.retention;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
@@ -15,18 +17,17 @@ import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.retention.RetentionRule.Kind;
 import org.eeoutbox.jpa.schema.Mutex;
-import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.PublishedArchive;
-import org.eeoutbox.spi.PublishedArchive.Published;
 
 /**
  * Removes rows that are past their retention: on PostgreSQL the history by dropping partitions, everything else in
  * small batches. It deletes only history, audit, inbox and idle counters, so no unpublished event is ever
  * within its reach. Every transaction first takes one row lock, so that one node at a time works; a pool of one
- * connection is enough. Safe for use by several threads.
+ * connection is enough. It follows the {@link RetentionRules} of all applications that share the tables. Safe for use by several threads.
  */
 public final class Retention implements Housekeeping {
 
@@ -39,21 +40,19 @@ public final class Retention implements Housekeeping {
     /** For one table. */
     private static final long LONGEST_RUN_NANOS = 30_000_000_000L;
 
-    /** Bytes that an archive is given at once. */
-    private static final long LARGEST_ARCHIVED = 8L << 20;
-
-    private static final String PUBLISHED_AT = "published_at";
+    /** A row is committed within this time of its published_at. */
+    private static final Duration SETTLED = Duration.ofMinutes(5);
 
     private final Transactions transactions;
     private final Schema schema;
-    private final RetentionPeriods periods;
-    private final Iterable<PublishedArchive> archives;
+    private final Registration registration;
+    private final Application application;
     private final LongSupplier nanoClock;
     private final Optional<CounterExpiry> counters;
     private RetentionDialect.HistoryTables history;
 
     /**
-     * A retention that has not touched the database yet.
+     * A retention that follows the rules of other applications, but records none of its own.
      *
      * @param dataSource where the tables are; its connections must allow local transactions
      * @param schema the check that they are there
@@ -67,22 +66,67 @@ public final class Retention implements Housekeeping {
             RetentionPeriods periods,
             Iterable<PublishedArchive> archives,
             LongSupplier nanoClock) {
+        this(
+                dataSource,
+                schema,
+                new Registration(new Application("", Set.of(), periods, archives, "", true), Optional.empty(), schema),
+                nanoClock);
+    }
+
+    /** The retention of an application; the data source is the relay's. */
+    public Retention(DataSource dataSource, Schema schema, Registration registration, LongSupplier nanoClock) {
         this.transactions = new Transactions(dataSource, schema, Mutex.RETENTION);
         this.schema = schema;
-        this.periods = periods;
-        this.archives = archives;
+        this.registration = registration;
+        this.application = registration.application();
         this.nanoClock = nanoClock;
-        this.counters = periods.counters().map(period -> new CounterExpiry(schema, period, nanoClock));
+        this.counters = application.periods().counters().map(period -> new CounterExpiry(schema, period, nanoClock));
     }
 
     @Override
     public void run() {
+        registration.renew();
         List<SQLException> failures = new ArrayList<>();
-        attempt(failures, () -> clean("outbox_audit", "at", periods.audit()));
-        attempt(failures, () -> clean("outbox_inbox", "processed_at", periods.inbox()));
-        attempt(failures, this::forgetSequences);
-        attempt(failures, this::cleanHistory);
-        counters.ifPresent(expiry -> attempt(failures, () -> inBatches(expiry::step)));
+        attempt(failures, () -> clean(rules(), failures));
+        raise(failures);
+    }
+
+    /** History waits for this application's archive, so that is served even here, unless a relay's node does it. */
+    @Override
+    public void renew() {
+        registration.renew();
+        List<SQLException> failures = new ArrayList<>();
+        if (application.hasArchive()) {
+            attempt(failures, () -> {
+                RetentionRules rules = rules();
+                if (rules.archiveOf(application.name())
+                        .filter(rules::isReplaced)
+                        .isEmpty()) {
+                    cleanHistory(rules);
+                }
+            });
+        }
+        raise(failures);
+    }
+
+    private RetentionRules rules() throws SQLException {
+        return transactions.run(RetentionRules::read).with(application);
+    }
+
+    private void clean(RetentionRules rules, List<SQLException> failures) {
+        registration.report(rules);
+        Duration inbox = rules.longest(Kind.INBOX);
+        Instant audit = rules.now().minus(rules.longest(Kind.AUDIT));
+        attempt(failures, () -> clean("outbox_audit", "at", audit, (sql, table, until) -> {}));
+        attempt(
+                failures,
+                () -> clean("outbox_inbox", "processed_at", rules.now().minus(inbox), (sql, table, until) -> {}));
+        attempt(failures, () -> forgetSequences(inbox));
+        attempt(failures, () -> cleanHistory(rules));
+        counters.ifPresent(expiry -> attempt(failures, () -> inBatches(sql -> expiry.step(sql, rules))));
+    }
+
+    private static void raise(List<SQLException> failures) {
         if (!failures.isEmpty()) {
             SQLException first = failures.get(0);
             throw new OutboxStoreException(
@@ -104,26 +148,51 @@ public final class Retention implements Housekeeping {
         void run() throws SQLException;
     }
 
-    private void cleanHistory() throws SQLException {
-        for (String table : history().rotate()) {
-            clean(table, PUBLISHED_AT, periods.published());
+    private void cleanHistory(RetentionRules rules) throws SQLException {
+        Archiving archiving = new Archiving(application, archiveAhead(rules));
+        Instant before = rules.historyCutoff(application.name());
+        for (String table : history().rotate(rules.longest(Kind.HISTORY), before, archiving::archive)) {
+            clean(table, "published_at", before, archiving::archive);
         }
+    }
+
+    /**
+     * Where several applications archive, each takes its rows first and records how far it has come; whichever is last
+     * removes them. Returns the rules with that progress.
+     */
+    private RetentionRules archiveAhead(RetentionRules rules) throws SQLException {
+        Optional<RetentionRule> own = rules.archiveOf(application.name());
+        if (own.isEmpty() || rules.otherArchives(application.name()).isEmpty()) {
+            return rules;
+        }
+        Duration period = Collections.max(List.of(application.periods().published(), SETTLED));
+        Instant until = rules.now().minus(period).truncatedTo(ChronoUnit.MILLIS);
+        Optional<Boolean> done = transactions.alone(sql -> {
+            new Archiving(application, RetentionRules.read(sql).with(application))
+                    .archive(sql, "outbox_published", until);
+            return true;
+        });
+        if (done.isPresent()) {
+            registration.archived(own.get(), until);
+        }
+        return rules();
     }
 
     private synchronized RetentionDialect.HistoryTables history() {
         if (history == null) {
-            history = schema.dialect().history(transactions, schema.names(), periods.published(), this::archiveRows);
+            history = schema.dialect().history(transactions, schema.names());
         }
         return history;
     }
 
-    private void clean(String table, String column, Duration period) throws SQLException {
-        inBatches(sql -> cleanBatch(sql, table, column, period));
+    private void clean(String table, String column, Instant before, RetentionDialect.Archiver archiver)
+            throws SQLException {
+        inBatches(sql -> cleanBatch(sql, table, column, before, archiver));
     }
 
     /** Later than the keys of the same day, without which a late duplicate could not be told from an inversion. */
-    private void forgetSequences() throws SQLException {
-        inBatches(sql -> schema.dialect().forgetSequences(sql, periods.inbox().toDays() + 1, BATCH) == BATCH);
+    private void forgetSequences(Duration inbox) throws SQLException {
+        inBatches(sql -> schema.dialect().forgetSequences(sql, inbox.toDays() + 1, BATCH) == BATCH);
     }
 
     /**
@@ -143,59 +212,18 @@ public final class Retention implements Housekeeping {
     }
 
     /** Removes the oldest rows, all up to one point in time; {@code true} if more are left. */
-    private boolean cleanBatch(Sql sql, String table, String column, Duration period) throws SQLException {
-        String oldest = "SELECT " + column + " FROM " + table + " WHERE " + column + " < "
-                + sql.syntax().later() + " ORDER BY " + column + sql.syntax().limit(BATCH);
-        List<Instant> times = sql.list(row -> sql.instant(row, 1), oldest, -period.toMillis());
+    private static boolean cleanBatch(
+            Sql sql, String table, String column, Instant before, RetentionDialect.Archiver archiver)
+            throws SQLException {
+        String oldest = "SELECT " + column + " FROM " + table + " WHERE " + column + " < ? ORDER BY " + column
+                + sql.syntax().limit(BATCH);
+        List<Instant> times = sql.list(row -> sql.instant(row, 1), oldest, before);
         if (times.isEmpty()) {
             return false;
         }
         Instant last = times.get(times.size() - 1);
-        String expired = table + " WHERE " + column + " <= ?";
-        if (column.equals(PUBLISHED_AT)) {
-            archiveRows(sql, expired, last);
-        }
-        sql.update("DELETE FROM " + expired, last);
+        archiver.archive(sql, table, last);
+        sql.update("DELETE FROM " + table + " WHERE " + column + " <= ?", last);
         return times.size() == BATCH;
-    }
-
-    /** Hands rows to the archives, some at a time, since there may be more than fit into the memory. */
-    private void archiveRows(Sql sql, String from, Object... parameters) throws SQLException {
-        if (!archives.iterator().hasNext()) {
-            return;
-        }
-        List<Published> some = new ArrayList<>();
-        AtomicLong bytes = new AtomicLong();
-        Sql.RowHandler collect = row -> {
-            Published published = History.read(sql.syntax(), row);
-            some.add(published);
-            if (bytes.addAndGet(published.event().message().payloadSize()) >= LARGEST_ARCHIVED
-                    || some.size() == BATCH) {
-                archive(some);
-                some.clear();
-                bytes.set(0);
-            }
-        };
-        sql.stream(
-                collect,
-                "SELECT " + History.COLUMNS + " FROM " + from + " ORDER BY published_at, position",
-                parameters);
-        archive(some);
-    }
-
-    private void archive(List<Published> events) {
-        if (events.isEmpty()) {
-            return;
-        }
-        for (PublishedArchive archive : archives) {
-            try {
-                archive.archive(List.copyOf(events));
-            } catch (RuntimeException e) {
-                throw new OutboxStoreException(
-                        "The archive " + archive.getClass().getName() + " failed to store " + events.size()
-                                + " published events; they stay in outbox_published and will be retried.",
-                        e);
-            }
-        }
     }
 }

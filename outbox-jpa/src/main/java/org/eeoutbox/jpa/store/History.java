@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.OutboxStore.RowFault;
@@ -14,6 +15,11 @@ public final class History {
 
     /** The columns to select for {@link #read}. */
     public static final String COLUMNS = EventColumns.ALL + ", published_at, 0 AS attempts, NULL AS reason";
+
+    /** Decides whether the published events of a channel go to outbox_published. */
+    public interface Policy {
+        boolean keeps(Sql sql, String channel) throws SQLException;
+    }
 
     private History() {}
 

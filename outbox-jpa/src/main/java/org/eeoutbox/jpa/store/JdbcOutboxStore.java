@@ -47,7 +47,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final Connections connections;
     private final Schema schema;
     private final int shards;
-    private final boolean history;
+    private final History.Policy policy;
     private final Map<ShardId, BlockedAggregates> blocked;
     private final Map<ShardId, FairReader> backlogs;
     private final AtomicReference<ClaimReader> reader;
@@ -61,10 +61,15 @@ public final class JdbcOutboxStore implements OutboxStore {
      * @param history whether published events go to outbox_published
      */
     public JdbcOutboxStore(DataSource dataSource, Schema schema, int shards, boolean history) {
+        this(dataSource, schema, shards, (sql, channel) -> history);
+    }
+
+    /** The same where that depends on the channel. */
+    public JdbcOutboxStore(DataSource dataSource, Schema schema, int shards, History.Policy policy) {
         this.connections = new Connections(dataSource, false, System::nanoTime);
         this.schema = schema;
         this.shards = shards;
-        this.history = history;
+        this.policy = policy;
         this.blocked = new ConcurrentHashMap<>();
         this.backlogs = new ConcurrentHashMap<>();
         this.reader = new AtomicReference<>();
@@ -74,7 +79,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.connections = shared.connections.forOneThread();
         this.schema = shared.schema;
         this.shards = shared.shards;
-        this.history = shared.history;
+        this.policy = shared.policy;
         this.blocked = shared.blocked;
         this.backlogs = shared.backlogs;
         this.reader = shared.reader;
@@ -197,6 +202,7 @@ public final class JdbcOutboxStore implements OutboxStore {
             Dialect dialect = schema.dialect();
             dialect.prepareSettlement(sql, Transitions.IDLE_TIMEOUT);
             Transitions transitions = new Transitions(sql, dialect, shard);
+            boolean history = policy.keeps(sql, shard.channel());
             boolean locked = needsLock || (history && !dialect.movesAtomically());
             if (locked) {
                 transitions.lock();
@@ -233,7 +239,7 @@ public final class JdbcOutboxStore implements OutboxStore {
                 transitions.lock();
                 valid = new LateAnswers(sql, dialect, shard, outcome).valid(outcome);
             }
-            transitions.settle(valid, List.of(), history);
+            transitions.settle(valid, List.of(), policy.keeps(sql, shard.channel()));
             return valid.failed().stream()
                     .map(each -> each.claimed().event().id())
                     .collect(Collectors.toSet());
@@ -357,7 +363,8 @@ public final class JdbcOutboxStore implements OutboxStore {
                     ? 0
                     : transaction.change(
                             what,
-                            sql -> new Transitions(sql, schema.dialect(), shard).settle(outcome, parked, history));
+                            sql -> new Transitions(sql, schema.dialect(), shard)
+                                    .settle(outcome, parked, policy.keeps(sql, shard.channel())));
             transaction.endUnlessClaimed(what);
             return settled;
         }

@@ -8,6 +8,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -16,10 +17,14 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.RelayStatus;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
+import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.retention.RuleTable;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.JdbcBacklog;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
@@ -28,6 +33,7 @@ import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.ExternalReader;
 import org.eeoutbox.spi.Housekeeping;
+import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.PublishedArchive;
 import org.jspecify.annotations.NullMarked;
@@ -52,11 +58,12 @@ public class StoreBeans {
     @Produces
     @Singleton
     static OutboxStore store(StoreSettings config, Schema schema) {
+        boolean history = !config.retention().published().isZero();
         return new JdbcOutboxStore(
                 relaySource(config),
                 schema,
                 config.shards(),
-                !config.retention().published().isZero());
+                (sql, channel) -> history || RuleTable.hasHistory(sql, channel));
     }
 
     @Produces
@@ -73,8 +80,29 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static Housekeeping retention(StoreSettings config, Schema schema, @Any Instance<PublishedArchive> archives) {
-        return new Retention(relaySource(config), schema, config.retention(), archives, System::nanoTime);
+    static Registration registration(
+            StoreSettings config,
+            Schema schema,
+            @Any Instance<PublishedArchive> archives,
+            Instance<InboxCounts> inboxes,
+            Instance<RelayStatus> relay) {
+        Application application = new Application(
+                ApplicationName.of(config, inboxes),
+                config.channels(),
+                config.retention(),
+                archives,
+                archives.handlesStream()
+                        .map(archive -> archive.getBean().getBeanClass().getName())
+                        .sorted()
+                        .collect(Collectors.joining(", ")),
+                !relay.isUnsatisfied());
+        return new Registration(application, Optional.of(dataSource("jta-data-source", config.dataSource())), schema);
+    }
+
+    @Produces
+    @Singleton
+    static Housekeeping retention(StoreSettings config, Schema schema, Registration registration) {
+        return new Retention(relaySource(config), schema, registration, System::nanoTime);
     }
 
     /** Asked for only where an external reader publishes. */
@@ -115,6 +143,7 @@ public class StoreBeans {
             @Observes Startup startup,
             StoreSettings config,
             Schema schema,
+            Registration registration,
             Instance<ExternalReader> reader,
             @Any Instance<PublishedArchive> archives) {
         if (config.retention().published().isZero() && !archives.isUnsatisfied()) {
@@ -131,6 +160,7 @@ public class StoreBeans {
             if (config.retention().counters().isPresent()) {
                 schema.requireVersion(SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
             }
+            registration.renew();
             schema.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
         } catch (OutboxStoreException e) {
             LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will retry.", e.getMessage());

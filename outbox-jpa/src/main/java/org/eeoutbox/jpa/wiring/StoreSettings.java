@@ -8,7 +8,12 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
 
-/** What the store's beans need of the deployment; {@code dataSource} is the JNDI name from the persistence unit. */
+/**
+ * What the store's beans need of the deployment.
+ *
+ * @param dataSource the JNDI name from the persistence unit
+ * @param traits what tells this application from others of the same name
+ */
 @NullMarked
 public record StoreSettings(
         String dataSource,
@@ -18,4 +23,5 @@ public record StoreSettings(
         RetentionPeriods retention,
         TableNames tables,
         Optional<ReaderSettings> reader,
-        Optional<Runnable> generation) {}
+        Optional<Runnable> generation,
+        Set<String> traits) {}

@@ -53,7 +53,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_blocked TO outbox_operator;
 GRANT SELECT, INSERT ON outbox_audit TO outbox_operator;
 GRANT SHOW VIEW ON outbox_aggregate TO outbox_operator;
 GRANT SELECT ON outbox_inbox TO outbox_operator;
-GRANT SHOW VIEW ON outbox_inbox_sequence TO outbox_operator;
+GRANT SELECT ON outbox_inbox_sequence TO outbox_operator;
 
 -- For restart-sequences.
 GRANT UPDATE (applied_at) ON outbox_schema TO outbox_operator;

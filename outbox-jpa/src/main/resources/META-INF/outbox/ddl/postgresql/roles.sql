@@ -23,7 +23,7 @@ GRANT UPDATE ON outbox_schema TO outbox_relay;
 GRANT SELECT, INSERT, UPDATE ON outbox_shard TO outbox_relay;
 GRANT SELECT, INSERT, DELETE ON outbox_event, outbox_blocked TO outbox_relay;
 GRANT SELECT, INSERT ON outbox_quarantine TO outbox_relay;
-GRANT INSERT ON outbox_published TO outbox_relay;
+GRANT SELECT, INSERT ON outbox_published TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_published_default TO outbox_relay;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_audit, outbox_inbox TO outbox_relay;
@@ -38,7 +38,7 @@ GRANT UPDATE ON outbox_channel TO outbox_operator;
 GRANT SELECT, UPDATE ON outbox_shard TO outbox_operator;
 GRANT SELECT, INSERT, DELETE ON outbox_event TO outbox_operator;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting, outbox_quarantine, outbox_blocked TO outbox_operator;
-GRANT SELECT ON outbox_published, outbox_inbox TO outbox_operator;
+GRANT SELECT ON outbox_published, outbox_inbox, outbox_inbox_sequence TO outbox_operator;
 GRANT SELECT, INSERT ON outbox_audit TO outbox_operator;
 
 -- For restart-sequences.

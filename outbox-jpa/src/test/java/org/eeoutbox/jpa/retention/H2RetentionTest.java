@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class H2RetentionTest extends RetentionContract {
+class H2RetentionTest extends SharedTablesContract {
 
     private static JdbcConnectionPool pool;
 

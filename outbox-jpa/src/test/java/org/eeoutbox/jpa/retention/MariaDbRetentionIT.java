@@ -5,7 +5,7 @@ import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-class MariaDbRetentionIT extends RetentionContract {
+class MariaDbRetentionIT extends SharedTablesContract {
 
     private static MariaDbServer mariaDb;
 
@@ -27,5 +27,10 @@ class MariaDbRetentionIT extends RetentionContract {
     @Override
     DataSource ofRelay() {
         return mariaDb.as("outbox_relay");
+    }
+
+    @Override
+    DataSource ofApplication() {
+        return mariaDb.as("outbox_application");
     }
 }

@@ -5,7 +5,7 @@ import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-class MySqlRetentionIT extends RetentionContract {
+class MySqlRetentionIT extends SharedTablesContract {
 
     private static MySqlServer mySql;
 
@@ -27,5 +27,10 @@ class MySqlRetentionIT extends RetentionContract {
     @Override
     DataSource ofRelay() {
         return mySql.as("outbox_relay");
+    }
+
+    @Override
+    DataSource ofApplication() {
+        return mySql.as("outbox_application");
     }
 }

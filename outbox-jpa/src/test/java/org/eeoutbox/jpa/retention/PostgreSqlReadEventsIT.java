@@ -12,6 +12,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
@@ -85,6 +86,22 @@ class PostgreSqlReadEventsIT {
                 .hasSize(10);
         node.follow();
         assertThat(positions()).isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutHistoryKeepsThatOfAnotherApplication() throws SQLException {
+        Duration day = Duration.ofDays(1);
+        Application other =
+                new Application("a", Set.of("orders"), new RetentionPeriods(day, day, day), List.of(), "", true);
+        new Registration(other, Optional.of(postgres.getPostgresDatabase()), schema()).renew();
+        ReadEvents node = node(Duration.ZERO);
+        node.open();
+        insert(1, 3);
+        node.follow();
+        read();
+        followTwice(node);
+        assertThat(positions()).isEmpty();
+        assertThat(texts("SELECT count(*) FROM outbox_published")).containsExactly("3");
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class PostgreSqlRetentionIT extends RetentionContract {
+class PostgreSqlRetentionIT extends SharedTablesContract {
 
     private static EmbeddedPostgres postgres;
 
@@ -45,6 +45,31 @@ class PostgreSqlRetentionIT extends RetentionContract {
     @Override
     DataSource dataSource() {
         return postgres.getPostgresDatabase();
+    }
+
+    @Override
+    DataSource ofApplication() {
+        return PostgreSqlRoles.as("outbox_application", postgres);
+    }
+
+    @Test
+    void aPartitionStaysForTheLongestPeriodAndForEveryArchive() throws SQLException {
+        String old = partition(OffsetDateTime.now().minusHours(80));
+        String young = partition(OffsetDateTime.now().minusHours(30));
+        history("a", Duration.ofHours(80));
+        history("b", Duration.ofHours(80));
+        history("a", Duration.ofHours(30));
+        App a = new App("a", "a").history(Duration.ofDays(3)).archive("A").start();
+        App b = new App("b", "b").archive("B").start();
+
+        new App("c", "c").start().run();
+        a.run();
+        assertThat(partitions()).contains(old, young);
+
+        b.run();
+        assertThat(partitions()).contains(young).doesNotContain(old);
+        assertThat(a.archived).containsExactly("a");
+        assertThat(b.archived).containsExactly("b");
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.db.postgresql;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -48,22 +49,15 @@ final class Partitions implements RetentionDialect.HistoryTables {
 
     private final RetentionDialect.Runner transactions;
     private final Names names;
-    private final Duration retention;
-    private final RetentionDialect.Archiver archiver;
-    private final ChronoUnit width;
     private final AtomicInteger inUse = new AtomicInteger();
     private volatile boolean mayNot;
     private volatile boolean told;
 
     private record Sight(OffsetDateTime now, List<String> there) {}
 
-    Partitions(
-            RetentionDialect.Runner transactions, Names names, Duration retention, RetentionDialect.Archiver archiver) {
+    Partitions(RetentionDialect.Runner transactions, Names names) {
         this.transactions = transactions;
         this.names = names;
-        this.retention = retention;
-        this.archiver = archiver;
-        this.width = retention.compareTo(LONGEST_HOURLY) <= 0 ? ChronoUnit.HOURS : ChronoUnit.DAYS;
     }
 
     /**
@@ -73,12 +67,16 @@ final class Partitions implements RetentionDialect.HistoryTables {
      *     old as a whole, or nobody uses it any more
      */
     @Override
-    public List<String> rotate() throws SQLException {
+    public List<String> rotate(Duration retention, Instant before, RetentionDialect.Archiver archiver)
+            throws SQLException {
         Optional<Sight> sight =
                 transactions.alone(sql -> new Sight(sql.now().atOffset(ZoneOffset.UTC), partitions(sql)));
         List<String> toEmpty = new ArrayList<>(List.of(DEFAULT));
-        List<String> used =
-                sight.isPresent() ? turn(sight.get().now(), sight.get().there()) : List.of();
+        if (sight.isPresent() && !retention.isZero() && !mayNot) {
+            ChronoUnit width = retention.compareTo(LONGEST_HOURLY) <= 0 ? ChronoUnit.HOURS : ChronoUnit.DAYS;
+            makeAhead(sight.get().now(), sight.get().there(), width);
+        }
+        List<String> used = sight.isPresent() ? dropOld(sight.get().there(), before, archiver) : List.of();
         if (used.isEmpty()) {
             inUse.set(0);
         } else if (inUse.incrementAndGet() > PATIENCE) {
@@ -88,13 +86,11 @@ final class Partitions implements RetentionDialect.HistoryTables {
     }
 
     /** Returns the old partitions that are in use. */
-    private List<String> turn(OffsetDateTime now, List<String> there) throws SQLException {
-        if (!retention.isZero() && !mayNot) {
-            makeAhead(now, there);
-        }
+    private List<String> dropOld(List<String> there, Instant before, RetentionDialect.Archiver archiver)
+            throws SQLException {
         List<String> used = new ArrayList<>();
         for (String partition : there) {
-            if (end(partition).plus(retention).isBefore(now) && !drop(partition)) {
+            if (end(partition).toInstant().isBefore(before) && !drop(partition, archiver)) {
                 used.add(partition);
             }
         }
@@ -105,7 +101,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
      * No partition begins before what is being settled now: those rows have found their place in the default one, and
      * PostgreSQL refuses them if it is taken from them.
      */
-    private void makeAhead(OffsetDateTime now, List<String> there) throws SQLException {
+    private void makeAhead(OffsetDateTime now, List<String> there, ChronoUnit width) throws SQLException {
         OffsetDateTime soon = now.plus(SOON);
         OffsetDateTime first = soon.truncatedTo(width);
         for (int i = 0; i <= AHEAD && !mayNot; i++) {
@@ -113,13 +109,13 @@ final class Partitions implements RetentionDialect.HistoryTables {
             if (there.stream()
                     .noneMatch(partition ->
                             !start(partition).isAfter(start) && end(partition).isAfter(start))) {
-                make(start, start.isBefore(soon) ? soon : start);
+                make(start, start.isBefore(soon) ? soon : start, width);
             }
         }
     }
 
-    private void make(OffsetDateTime period, OffsetDateTime from) throws SQLException {
-        String name = STEM + text(period);
+    private void make(OffsetDateTime period, OffsetDateTime from, ChronoUnit width) throws SQLException {
+        String name = STEM + text(period, width);
         OffsetDateTime end = period.plus(1, width);
         try {
             transactions.alone(sql -> {
@@ -176,13 +172,13 @@ final class Partitions implements RetentionDialect.HistoryTables {
      * the history. That is undone, and its locks with it, as archives may take their time. {@code false} if the partition is
      * in use.
      */
-    private boolean drop(String partition) throws SQLException {
+    private boolean drop(String partition, RetentionDialect.Archiver archiver) throws SQLException {
         try {
             transactions.alone(sql -> {
                 Savepoint before = sql.connection().setSavepoint();
                 drop(sql, partition);
                 sql.connection().rollback(before);
-                archiver.archive(sql, partition);
+                archiver.archive(sql, partition, end(partition).toInstant());
                 drop(sql, partition);
                 return true;
             });
@@ -224,7 +220,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
                 .toList();
     }
 
-    private String text(OffsetDateTime start) {
+    private static String text(OffsetDateTime start, ChronoUnit width) {
         String day = String.format(
                 Locale.ROOT, "%04d%02d%02d", start.getYear(), start.getMonthValue(), start.getDayOfMonth());
         return width == ChronoUnit.HOURS ? day + String.format(Locale.ROOT, "%02d", start.getHour()) : day;

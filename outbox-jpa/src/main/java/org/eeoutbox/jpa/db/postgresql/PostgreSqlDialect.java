@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -175,13 +176,17 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
-    public HistoryTables history(Runner runner, Names names, Duration retention, Archiver archiver) {
-        return new Partitions(runner, names, retention, archiver);
+    public HistoryTables history(Runner runner, Names names) {
+        return new Partitions(runner, names);
     }
 
     @Override
     public Optional<ReaderProgress> readerProgress(
-            Runner runner, String slot, String publication, boolean history, LongSupplier nanoClock) {
+            Runner runner,
+            String slot,
+            String publication,
+            LocalTransaction.Work<Boolean> history,
+            LongSupplier nanoClock) {
         return Optional.of(new SlotProgress(this, runner, new ReaderSettings(slot, publication), history, nanoClock));
     }
 

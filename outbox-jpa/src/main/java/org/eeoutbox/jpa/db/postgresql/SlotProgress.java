@@ -79,7 +79,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
 
     private final RelayDialect dialect;
     private final RetentionDialect.Runner transactions;
-    private final boolean history;
+    private final LocalTransaction.Work<Boolean> history;
     private final ReaderSettings reader;
     private final LongSupplier nanoClock;
 
@@ -94,7 +94,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
             RelayDialect dialect,
             RetentionDialect.Runner transactions,
             ReaderSettings reader,
-            boolean history,
+            LocalTransaction.Work<Boolean> history,
             LongSupplier nanoClock) {
         this.dialect = dialect;
         this.transactions = transactions;
@@ -152,7 +152,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
             Where read = new Where(READ, List.of(noted.highest(), noted.ended()));
             done = repeat(
                     until,
-                    sql -> history
+                    sql -> history.in(sql)
                             ? dialect.moveToHistory(sql, "outbox_event", EventColumns.ALL, read)
                             : dialect.delete(sql, "outbox_event", read));
         } else if (!nudged && nanoClock.getAsLong() - notedAt > PATIENCE_NANOS) {

@@ -1,0 +1,69 @@
+package org.eeoutbox.jpa.retention;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.History;
+import org.eeoutbox.spi.PublishedArchive;
+import org.eeoutbox.spi.PublishedArchive.Published;
+import org.jspecify.annotations.NullMarked;
+
+/** Passes history to an application's archives: the rows that they do not have yet, except other applications'. */
+@NullMarked
+record Archiving(Application application, RetentionRules rules) {
+
+    private static final int MAX_ROWS = 1_000;
+    private static final long MAX_BYTES = 8L << 20;
+
+    /** Passes a table's rows up to a time, some at once, since there may be more than fit into the memory. */
+    void archive(Sql sql, String table, Instant until) throws SQLException {
+        Optional<RetentionRule> archive = rules.archiveOf(application.name());
+        if (archive.isEmpty()) {
+            return;
+        }
+        Set<String> foreign = rules.foreignChannels(archive.get());
+        List<Published> some = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
+        Sql.RowHandler collect = row -> {
+            if (foreign.contains(row.getString("channel"))) {
+                return;
+            }
+            Published published = History.read(sql.syntax(), row);
+            some.add(published);
+            if (bytes.addAndGet(published.event().message().payloadSize()) >= MAX_BYTES || some.size() == MAX_ROWS) {
+                pass(some);
+                some.clear();
+                bytes.set(0);
+            }
+        };
+        sql.stream(
+                collect,
+                "SELECT " + History.COLUMNS + " FROM " + table
+                        + " WHERE published_at > ? AND published_at <= ? ORDER BY published_at, position",
+                rules.progress(archive.get()),
+                until);
+        pass(some);
+    }
+
+    private void pass(List<Published> events) {
+        if (events.isEmpty()) {
+            return;
+        }
+        for (PublishedArchive archive : application.archives()) {
+            try {
+                archive.archive(List.copyOf(events));
+            } catch (RuntimeException e) {
+                throw new OutboxStoreException(
+                        "The archive " + archive.getClass().getName() + " failed to store " + events.size()
+                                + " published events; they stay in outbox_published and will be retried.",
+                        e);
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package org.eeoutbox.jpa.retention;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.retention.RetentionRule.Kind;
+import org.eeoutbox.jpa.store.Schema;
+import org.jspecify.annotations.NullMarked;
+
+/** Records an application's retention rules, and logs where those of others prevail. Thread-safe. */
+@NullMarked
+public final class Registration {
+
+    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Application application;
+    private final Optional<DataSource> dataSource;
+    private final Schema schema;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /** The data source is the application's own; if it is empty, nothing is recorded. */
+    public Registration(Application application, Optional<DataSource> dataSource, Schema schema) {
+        this.application = application;
+        this.dataSource = dataSource;
+        this.schema = schema;
+    }
+
+    Application application() {
+        return application;
+    }
+
+    /** Records the rules, outside any JTA transaction. A failure is logged, and keeps nothing else from working. */
+    public void renew() {
+        try {
+            try {
+                write(this::renew);
+            } catch (SQLException e) {
+                // Another node of this application may have inserted the same rows at the same time.
+                write(this::renew);
+            }
+        } catch (SQLException e) {
+            warnOnce(
+                    "OUTBOX-125 " + e.getSQLState(),
+                    "OUTBOX-125 Cannot record this application's retention settings" + SqlErrors.describe(e)
+                            + " Until that succeeds, other applications that share the outbox tables may remove its"
+                            + " rows early. The persistence unit's data source needs the role outbox_application.");
+        }
+    }
+
+    private boolean renew(Sql sql) throws SQLException {
+        RetentionRules recorded = RetentionRules.read(sql);
+        RetentionRules current = recorded.with(application);
+        List<RetentionRule> own = application.rules(recorded.now());
+        for (RetentionRule rule : own) {
+            RuleTable.write(sql, rule, application.hasTimer());
+        }
+        Optional<RetentionRule> archive = current.archiveOf(application.name());
+        for (RetentionRule rule : recorded.all()) {
+            boolean obsolete = rule.application().equals(application.name())
+                    ? own.stream().noneMatch(kept -> RetentionRules.isSame(kept, rule))
+                    : current.isStale(rule)
+                            && archive.filter(mine -> current.replaces(mine, rule))
+                                    .isPresent();
+            if (obsolete) {
+                RuleTable.withdraw(sql, rule);
+            }
+        }
+        return true;
+    }
+
+    /** Tells the other applications that this one's archive has the history up to a time. */
+    void archived(RetentionRule archive, Instant until) throws SQLException {
+        write(sql -> {
+            RuleTable.write(
+                    sql,
+                    new RetentionRule(
+                            archive.application(), Kind.ARCHIVE, archive.subject(), until.toEpochMilli(), sql.now()),
+                    true);
+            return true;
+        });
+    }
+
+    /** Logs why rows stay longer than this application's settings say. */
+    void report(RetentionRules rules) {
+        List<RetentionRule> own = application.rules(rules.now());
+        for (RetentionRule rule : rules.all()) {
+            if (rule.kind() != Kind.ARCHIVE
+                    && own.stream()
+                            .anyMatch(mine -> RetentionRules.isSame(mine, rule) && mine.millis() < rule.millis())) {
+                warnOnce(
+                        "OUTBOX-123 Rows are kept longer than this application's settings say, because the application '"
+                                + rule.application() + "' shares the outbox tables and has " + rule.setting()
+                                + ". If it no longer runs, see 'outboxctl doctor'.");
+            }
+        }
+        for (RetentionRule archive : rules.otherArchives(application.name())) {
+            if (rules.isStale(archive) && !rules.isReplaced(archive)) {
+                warnOnce("OUTBOX-124 No history is removed until the application '" + archive.application()
+                        + "' runs again, because " + archive.setting()
+                        + " must get it first. If that application is retired, see 'outboxctl doctor'.");
+            }
+        }
+    }
+
+    private void write(LocalTransaction.Work<Boolean> work) throws SQLException {
+        if (dataSource.isPresent()) {
+            LocalTransaction.run(dataSource.get(), schema.context(), IDLE_TIMEOUT, work);
+        }
+    }
+
+    private void warnOnce(String message) {
+        warnOnce(message, message);
+    }
+
+    private void warnOnce(String key, String message) {
+        if (logged.add(key)) {
+            LOG.log(System.Logger.Level.WARNING, message);
+        }
+    }
+}
