@@ -1,5 +1,7 @@
 package org.eeoutbox.spi;
 
+import java.util.List;
+
 /**
  * Turns an event object into the exact bytes that are stored and published. The default writes JSON by JSON-B, records
  * included; a CDI bean of this type with the scope {@code @ApplicationScoped} takes its place.
@@ -25,4 +27,14 @@ public interface PayloadSerializer {
      *     {@link org.eeoutbox.OutboxPayloadException}
      */
     byte[] serialize(Object event);
+
+    /**
+     * Checks an event class at deployment. The outbox logs each result as the warning OUTBOX-108.
+     *
+     * @param eventClass a class of events that the application may fire
+     * @return one message for each part that a consumer would not get as it was fired, with the fix; by default none
+     */
+    default List<String> warnings(Class<?> eventClass) {
+        return List.of();
+    }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,6 +18,7 @@ import jakarta.json.bind.annotation.JsonbTransient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.LostStateException;
@@ -63,7 +65,10 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
      */
     public static ObjectMapper defaultMapper() {
         return JsonMapper.builder()
-                .addModules(new Jdk8Module(), new JavaTimeModule())
+                .addModules(
+                        new Jdk8Module(),
+                        new JavaTimeModule(),
+                        new SimpleModule("outbox").addDeserializer(java.sql.Date.class, new SqlDateReader()))
                 .annotationIntrospector(new JsonbTransientAware())
                 .disable(
                         SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
@@ -94,6 +99,11 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
     }
 
     @Override
+    public List<String> warnings(Class<?> eventClass) {
+        return LossyParts.of(eventClass, mapper);
+    }
+
+    @Override
     public Object deserialize(byte[] payload, Type type) {
         try {
             Object event = mapper.readValue(payload, mapper.constructType(type));
@@ -107,6 +117,7 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
             }
             return event;
         } catch (IOException e) {
+            Mismatches.raise(e, mapper);
             throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
         }
     }

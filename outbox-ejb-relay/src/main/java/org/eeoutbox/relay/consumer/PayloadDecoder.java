@@ -20,6 +20,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LostStateException;
+import org.eeoutbox.internal.ValueMismatchException;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadProtector;
@@ -109,7 +110,7 @@ final class PayloadDecoder {
     private static <T> T parse(Type type, Supplier<T> parser) {
         try {
             return parser.get();
-        } catch (LostStateException e) {
+        } catch (LostStateException | ValueMismatchException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             String causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LostStateException;
+import org.eeoutbox.internal.ValueMismatchException;
 import org.junit.jupiter.api.Test;
 
 class PayloadDecoderTest {
@@ -15,6 +16,13 @@ class PayloadDecoderTest {
     void namesThePropertyThatWouldBeLost() {
         assertThatThrownBy(() -> decode(new LostStateException(Object.class, "total", "@JsonbCreator")))
                 .hasMessageContaining("'total' would be lost");
+    }
+
+    @Test
+    void namesTheEnumThatLacksAConstant() {
+        assertThatThrownBy(() -> decode(new ValueMismatchException(Object.class, "state", Thread.State.class)))
+                .hasMessageContainingAll("'state'", "java.lang.Thread$State", "Upcaster")
+                .hasMessageNotContaining("constructor");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.capture;
 
+import jakarta.enterprise.context.ContextNotActiveException;
 import java.util.Objects;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
@@ -34,6 +35,11 @@ final class Protection {
     /** Refuses a class of events at the start of the application. */
     void check(Class<?> eventClass) {
         inspector.check(eventClass);
+        try {
+            inspector.warn(serializer.warnings(eventClass));
+        } catch (ContextNotActiveException e) {
+            // A serializer with a narrower scope than the application's cannot be asked yet.
+        }
         content.of(eventClass).filter(found -> protecting.isEmpty()).ifPresent(found -> {
             throw new OutboxConfigurationException(found + CURE);
         });

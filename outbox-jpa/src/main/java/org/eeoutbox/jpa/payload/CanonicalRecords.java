@@ -26,14 +26,20 @@ final class CanonicalRecords {
         return type.isRecord()
                 && type.getTypeParameters().length == 0
                 && !Mutators.hasCreator(type)
-                && Stream.of(type.getAnnotations()).noneMatch(CanonicalRecords::converts)
-                && Stream.of(type.getPackage().getAnnotations()).noneMatch(CanonicalRecords::converts)
+                && !isConverted(type)
                 && Property.of(type).stream()
                         .flatMap(property -> property.annotations.stream())
                         .noneMatch(CanonicalRecords::converts);
     }
 
-    private static boolean converts(Annotation annotation) {
+    /** Whether the class or its package has a format, an adapter or a deserializer. */
+    static boolean isConverted(Class<?> type) {
+        return Stream.of(type.getAnnotations()).anyMatch(CanonicalRecords::converts)
+                || (type.getPackage() != null
+                        && Stream.of(type.getPackage().getAnnotations()).anyMatch(CanonicalRecords::converts));
+    }
+
+    static boolean converts(Annotation annotation) {
         return annotation.annotationType().getSimpleName().matches("Jsonb(.*Format|TypeAdapter|TypeDeserializer)");
     }
 

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,6 +81,9 @@ final class GraphWalk {
                     + ". Refer to the object by its id, or mark the back reference @JsonbTransient.");
         }
         problems.addAll(shape.problems);
+        if (value instanceof Locale locale && locale.hasExtensions()) {
+            problems.add("JSON-B omits the extensions of a java.util.Locale from the payload. Use its language tag.");
+        }
         shape.accessors.forEach((field, accessor) -> {
             if (!Objects.equals(read(field, value), read(accessor, value))) {
                 problems.add("The payload has the field " + value.getClass().getName() + "." + field.getName()

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.LostStateException;
 import org.eeoutbox.internal.RoundTrip;
+import org.eeoutbox.internal.ValueMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads payloads by JSON-B, and fails rather than return an object that lacks published state. Thread-safe. */
@@ -28,19 +29,30 @@ public final class JsonbPayloadReader {
     /** For payloads written with the given visibility. */
     public JsonbPayloadReader(PropertyVisibilityStrategy writing) {
         Mutators mutators = new Mutators(writing);
-        plain = JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(mutators));
-        withRecords = JsonbBuilder.create(
-                new JsonbConfig().withPropertyVisibilityStrategy(mutators).withDeserializers(new Records()));
+        plain = JsonbBuilder.create(config(mutators));
+        withRecords = JsonbBuilder.create(config(mutators).withDeserializers(new Records()));
+    }
+
+    private static JsonbConfig config(Mutators mutators) {
+        return new JsonbConfig().withPropertyVisibilityStrategy(mutators).withDeserializers(JdkValues.deserializers());
     }
 
     /**
      * Reads one payload.
      *
      * @throws LostStateException if it has a value for a property that cannot be set
-     * @throws JsonbException if it does not fit the type
+     * @throws ValueMismatchException if a value does not fit its property
+     * @throws JsonbException if it does not fit the type in another way
      */
     public Object read(String json, Type type) {
-        Object event = bind(json, type);
+        Object event;
+        try {
+            event = bind(json, type);
+        } catch (RuntimeException e) {
+            // The failure names the property only in a message that also quotes the value.
+            new MismatchSearch(plain).run(json, type);
+            throw e;
+        }
         Map<String, Class<?>> doubtful = plan(type).doubtful;
         if (event != null && !doubtful.isEmpty()) {
             // Only the values tell a lost property from a constant, or from one that a constructor derives.

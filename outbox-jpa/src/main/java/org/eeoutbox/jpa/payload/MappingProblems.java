@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.payload;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.lang.annotation.Annotation;
 import java.nio.Buffer;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -27,6 +28,8 @@ final class MappingProblems {
             Iterator.class,
             Buffer.class,
             BitSet.class,
+            Charset.class,
+            Runtime.Version.class,
             Pattern.class);
 
     private MappingProblems() {}

@@ -29,11 +29,28 @@ public final class PayloadInspector {
         this.strict = strict;
     }
 
-    /** Reports an event class's own problems at deployment. Those of its parts show when an event is fired. */
+    /**
+     * Reports at deployment what the declared types of an event class and its parts show. What only typed consumers
+     * cannot read is never refused, because the payload is complete.
+     */
     public void check(Class<?> eventClass) {
-        if (jsonb && !Modifier.isAbstract(eventClass.getModifiers())) {
-            report(shape(eventClass).problems, OutboxConfigurationException::new);
+        if (!jsonb || Modifier.isAbstract(eventClass.getModifiers())) {
+            return;
         }
+        report(shape(eventClass).problems, OutboxConfigurationException::new);
+        ReadPlan plan = new ReadPlan(eventClass);
+        warn(plan.zoneKeys.stream().map(ReadProblems::ofZoneKeys).toList());
+        plan.parts.forEach((part, origin) -> {
+            Shape shape = shape(part);
+            // A subclass may add the getters that an abstract class lacks.
+            boolean incomplete =
+                    !shape.problems.isEmpty() && (Shape.isLibrary(part) || !Modifier.isAbstract(part.getModifiers()));
+            if (incomplete) {
+                report(shape.problems, OutboxConfigurationException::new);
+            } else if (!shape.customised) {
+                warn(ReadProblems.of(part, origin).stream().toList());
+            }
+        });
     }
 
     /**
@@ -65,6 +82,11 @@ public final class PayloadInspector {
         if (strict && !problems.isEmpty()) {
             throw refusal.apply(String.join(" ", problems) + " Rejected because " + STRICT_KEY + " is true.");
         }
+        warn(problems);
+    }
+
+    /** Logs each problem once. */
+    public void warn(Collection<String> problems) {
         for (String problem : problems) {
             if (logged.add(problem)) {
                 LOG.log(System.Logger.Level.WARNING, "OUTBOX-108 {0}", problem);

@@ -3,17 +3,23 @@ package org.eeoutbox.jpa.payload;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
+import jakarta.json.bind.annotation.JsonbTypeSerializer;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Where JSON-B needs help or a check to read a type and its parts. Not changed after its construction. */
 final class ReadPlan {
@@ -24,38 +30,57 @@ final class ReadPlan {
     /** Whether it includes a record among whose constructors JSON-B cannot choose. */
     boolean ambiguousRecord;
 
-    private final Set<Type> visited = new HashSet<>();
+    /** The declared classes that JSON-B maps by itself, each with the first property that has it. */
+    final Map<Class<?>, String> parts = new LinkedHashMap<>();
+
+    /** The properties with time zones as map keys, which JSON-B writes by their {@code toString()}. */
+    final List<String> zoneKeys = new ArrayList<>();
+
+    private record Visit(Type type, boolean mapped) {}
+
+    private final Set<Visit> visited = new HashSet<>();
 
     ReadPlan(Type type) {
-        visit(type);
+        visit(type, type.getTypeName());
     }
 
-    private void visit(Type type) {
-        if (!visited.add(type)) {
+    /** The origin is null for the bound of a type variable, and for what the application's own serializer writes. */
+    private void visit(Type type, @Nullable String origin) {
+        if (!visited.add(new Visit(type, origin != null))) {
             return;
         }
         if (type instanceof ParameterizedType generic) {
-            visit(generic.getRawType());
-            Stream.of(generic.getActualTypeArguments()).forEach(this::visit);
+            visit(generic.getRawType(), origin);
+            if (origin != null
+                    && generic.getRawType() instanceof Class<?> raw
+                    && Map.class.isAssignableFrom(raw)
+                    && generic.getActualTypeArguments()[0].equals(TimeZone.class)) {
+                zoneKeys.add(origin);
+            }
+            Stream.of(generic.getActualTypeArguments()).forEach(argument -> visit(argument, origin));
         } else if (type instanceof WildcardType wildcard) {
-            Stream.of(wildcard.getUpperBounds()).forEach(this::visit);
+            Stream.of(wildcard.getUpperBounds()).forEach(bound -> visit(bound, origin));
         } else if (type instanceof TypeVariable<?> variable) {
-            Stream.of(variable.getBounds()).forEach(this::visit);
+            Stream.of(variable.getBounds()).forEach(bound -> visit(bound, null));
         } else if (type instanceof GenericArrayType array) {
-            visit(array.getGenericComponentType());
+            visit(array.getGenericComponentType(), origin);
         } else if (type instanceof Class<?> plain) {
             if (plain.isArray()) {
-                visit(plain.getComponentType());
+                visit(plain.getComponentType(), origin);
             } else if (!plain.isEnum()
-                    && !Shape.isLibrary(plain)
                     && !plain.isAnnotationPresent(JsonbTypeAdapter.class)
                     && !plain.isAnnotationPresent(JsonbTypeDeserializer.class)) {
-                visitClass(plain);
+                if (origin != null) {
+                    parts.putIfAbsent(plain, origin);
+                }
+                if (!Shape.isLibrary(plain)) {
+                    visitClass(plain, plain.isAnnotationPresent(JsonbTypeSerializer.class) ? null : origin);
+                }
             }
         }
     }
 
-    private void visitClass(Class<?> type) {
+    private void visitClass(Class<?> type, @Nullable String origin) {
         Collection<Property> properties = Property.of(type);
         ambiguousRecord |= type.isRecord() && type.getDeclaredConstructors().length > 1 && !Mutators.hasCreator(type);
         Mutators.doubtful(type, properties).forEach(name -> doubtful.putIfAbsent(name, type));
@@ -65,20 +90,23 @@ final class ReadPlan {
                     || property.has(JsonbTypeDeserializer.class)) {
                 continue;
             }
+            String place = origin == null || property.has(JsonbTypeSerializer.class)
+                    ? null
+                    : type.getName() + "." + property.name;
             if (property.getter != null) {
-                visit(property.getter.getGenericReturnType());
+                visit(property.getter.getGenericReturnType(), place);
             } else if (property.field != null && property.isVisible()) {
-                visit(property.field.getGenericType());
+                visit(property.field.getGenericType(), place);
             }
         }
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
             if (owner.getGenericSuperclass() instanceof ParameterizedType parent) {
-                Stream.of(parent.getActualTypeArguments()).forEach(this::visit);
+                Stream.of(parent.getActualTypeArguments()).forEach(argument -> visit(argument, origin));
             }
         }
         JsonbTypeInfo subtypes = type.getAnnotation(JsonbTypeInfo.class);
         if (subtypes != null) {
-            Stream.of(subtypes.value()).forEach(subtype -> visit(subtype.type()));
+            Stream.of(subtypes.value()).forEach(subtype -> visit(subtype.type(), origin));
         }
     }
 }

@@ -1,0 +1,159 @@
+package org.eeoutbox.jackson;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import java.io.File;
+import java.lang.reflect.Modifier;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Calendar;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the declared parts of an event class that a typed consumer would not get back as they were. */
+final class LossyParts {
+
+    private static final String HOST = "Jackson writes its host name, which the consumer resolves again. Use a String.";
+    private static final String PATH = "Jackson writes a relative path as an absolute one. Use a String.";
+
+    /** What Jackson's own serializers leave out. */
+    private static final Map<Class<?>, String> LOSSY = Map.of(
+            Timestamp.class, "Jackson writes only milliseconds. Use an Instant.",
+            Calendar.class, "Jackson omits its time zone. Use a ZonedDateTime.",
+            Pattern.class, "Jackson omits its flags. Use a String.",
+            BitSet.class, "Jackson omits its content. Use a byte[].",
+            Number.class, "Jackson chooses the class by the value. Declare the value's own type.",
+            Path.class, PATH,
+            File.class, PATH,
+            InetAddress.class, HOST,
+            InetSocketAddress.class, HOST);
+
+    private final ObjectMapper mapper;
+    private final Set<Class<?>> beans = new HashSet<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    private LossyParts(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    static List<String> of(Class<?> eventClass, ObjectMapper mapper) {
+        LossyParts search = new LossyParts(mapper);
+        // An event of an abstract class arrives with the name of its subclass.
+        if (!Modifier.isAbstract(eventClass.getModifiers())) {
+            search.visit(mapper.constructType(eventClass), eventClass.getName());
+        }
+        if (search.warnings.isEmpty()) {
+            ReadOnlyProperties.of(mapper.constructType(eventClass), mapper)
+                    .forEach(
+                            (property, owner) -> search.warn(
+                                    mapper.constructType(owner),
+                                    owner.getName(),
+                                    "Jackson cannot set '" + property
+                                            + "'. Unless it is constant or derived, add a setter or mark a constructor @JsonCreator."));
+        }
+        return search.warnings;
+    }
+
+    private void visit(JavaType type, String origin) {
+        int before = warnings.size();
+        try {
+            if (type.getContentType() != null) {
+                visit(type.getContentType(), origin);
+            } else if (isBean(type) && beans.add(type.getRawClass())) {
+                visitProperties(type);
+            }
+            // A part that cannot be read makes its containers fail too.
+            if (warnings.size() == before && !type.isPrimitive()) {
+                check(type, origin);
+            }
+        } catch (JsonMappingException | IllegalArgumentException e) {
+            warn(
+                    type,
+                    origin,
+                    type.isMapLikeType()
+                            ? "Jackson cannot read its keys. Use Strings as keys."
+                            : "Jackson cannot read that type. Use a record or a String, or register a deserializer.");
+        }
+    }
+
+    /** Not the JDK's classes, nor what has a serializer of its own. */
+    private boolean isBean(JavaType type) throws JsonMappingException {
+        return !type.getRawClass().getPackageName().matches("javax?\\..*")
+                && mapper.getSerializerProviderInstance().findValueSerializer(type) instanceof BeanSerializerBase;
+    }
+
+    private void visitProperties(JavaType type) {
+        for (BeanPropertyDefinition property :
+                mapper.getSerializationConfig().introspect(type).findProperties()) {
+            AnnotatedMember member = property.getAccessor();
+            if (member != null
+                    && Stream.of(JsonSerialize.class, JsonDeserialize.class, JsonTypeInfo.class)
+                            .noneMatch(member::hasAnnotation)) {
+                visit(property.getPrimaryType(), type.getRawClass().getName() + "." + property.getName());
+            }
+        }
+    }
+
+    private void check(JavaType type, String origin) throws JsonMappingException {
+        JsonSerializer<?> writer = mapper.getSerializerProviderInstance().findValueSerializer(type);
+        JsonDeserializer<?> reader = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+                .createDummyInstance(mapper.getDeserializationConfig())
+                .findRootValueDeserializer(type);
+        Class<?> raw = type.getRawClass();
+        String lossy = LOSSY.get(Calendar.class.isAssignableFrom(raw) ? Calendar.class : raw);
+        if (lossy != null && writer.getClass().getName().startsWith("com.fasterxml.")) {
+            warn(type, origin, lossy);
+        } else if (type.isJavaLangObject() && reader.logicalType() == LogicalType.Untyped) {
+            warn(type, origin, "Jackson reads every object as a Map. Declare the value's own type.");
+        } else if (reader instanceof AbstractDeserializer) {
+            warn(type, origin, "the payload does not name the subclass. Add @JsonTypeInfo.");
+        } else if (reader instanceof BeanDeserializerBase bean
+                && !bean.getValueInstantiator().canInstantiate()) {
+            warn(type, origin, "Jackson cannot create it. Use a record, or mark a constructor @JsonCreator.");
+        } else if (reader instanceof BeanDeserializerBase bean
+                && raw.getPackageName().startsWith("java.")
+                && !bean.getValueInstantiator().canCreateFromString()) {
+            warn(type, origin, "Jackson cannot restore that type. Use a record, a String or a primitive.");
+        } else if (type.isMapLikeType() && isWrittenAsDescription(type.getKeyType())) {
+            warn(type, origin, "Jackson writes its keys by toString(). Use Strings, or mark an accessor @JsonValue.");
+        }
+    }
+
+    /** A record's generated {@code toString}, which is final, does not give what its constructor takes. */
+    private boolean isWrittenAsDescription(JavaType key) throws JsonMappingException {
+        return key.isRecordType()
+                && Stream.of(key.getRawClass().getDeclaredMethods())
+                        .anyMatch(method ->
+                                method.getName().equals("toString") && Modifier.isFinal(method.getModifiers()))
+                && mapper.getSerializerProviderInstance().findKeySerializer(key, null)
+                        instanceof StdKeySerializers.Default;
+    }
+
+    private void warn(JavaType type, String origin, String reason) {
+        String name = type.getRawClass().getName();
+        warnings.add("A typed consumer may not get the " + (name.equals(origin) ? name : name + " in " + origin)
+                + " as it was fired: " + reason);
+    }
+}

@@ -1,0 +1,183 @@
+package org.eeoutbox.jpa.payload;
+
+import jakarta.json.JsonValue;
+import jakarta.json.bind.annotation.JsonbTypeInfo;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.TypeVariable;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Date;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.GregorianCalendar;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import javax.xml.datatype.XMLGregorianCalendar;
+import org.eeoutbox.spi.EventClasses;
+
+/** Finds the declared classes that JSON-B writes, but that a typed consumer would not get back as they were. */
+final class ReadProblems {
+
+    /** The library types that JSON-B restores, besides primitives, enums and collection classes. */
+    private static final Set<Class<?>> RESTORED = Set.of(
+            String.class,
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigDecimal.class,
+            BigInteger.class,
+            AtomicBoolean.class,
+            UUID.class,
+            URI.class,
+            URL.class,
+            Path.class,
+            Optional.class,
+            OptionalInt.class,
+            OptionalLong.class,
+            OptionalDouble.class,
+            Instant.class,
+            Duration.class,
+            Period.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            OffsetTime.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class,
+            YearMonth.class,
+            MonthDay.class,
+            ZoneId.class,
+            ZoneOffset.class,
+            Date.class,
+            java.sql.Date.class,
+            Timestamp.class,
+            Calendar.class,
+            GregorianCalendar.class,
+            XMLGregorianCalendar.class,
+            Collection.class,
+            List.class,
+            Set.class,
+            SortedSet.class,
+            NavigableSet.class,
+            EnumSet.class,
+            Queue.class,
+            Deque.class,
+            Map.class,
+            SortedMap.class,
+            NavigableMap.class);
+
+    private ReadProblems() {}
+
+    /** A message with the cause and the fix; the origin is the property that has the type. */
+    static Optional<String> of(Class<?> type, String origin) {
+        String subject = origin.equals(type.getName()) ? origin : type.getName() + " in " + origin;
+        return (Shape.isLibrary(type) ? ofLibrary(type) : ofApplication(type))
+                .map(reason -> "A typed consumer may not get the " + subject + " as it was fired: " + reason);
+    }
+
+    static String ofZoneKeys(String origin) {
+        return "A typed consumer cannot read the TimeZone keys in " + origin + ". Use ZoneId keys.";
+    }
+
+    private static Optional<String> ofLibrary(Class<?> type) {
+        if (type == Object.class || type == Number.class) {
+            return Optional.of("JSON-B reads every number as a BigDecimal and every object as a Map. Declare the"
+                    + " value's own type.");
+        }
+        boolean container = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+        boolean restored = RESTORED.contains(type)
+                || JdkValues.reads(type)
+                || JsonValue.class.isAssignableFrom(type)
+                || (container && hasDefaultConstructor(type));
+        return restored
+                ? Optional.empty()
+                : Optional.of("JSON-B cannot restore that type. Use a String, a List, a Map or a record, or add a"
+                        + " @JsonbTypeAdapter.");
+    }
+
+    private static Optional<String> ofApplication(Class<?> type) {
+        if (type.isPrimitive()) {
+            return Optional.empty();
+        }
+        if (Modifier.isAbstract(type.getModifiers())) {
+            return EventClasses.hierarchy(type).stream()
+                            .anyMatch(owner -> owner.isAnnotationPresent(JsonbTypeInfo.class))
+                    ? Optional.empty()
+                    : Optional.of("the payload does not name the subclass. List the subclasses in @JsonbTypeInfo.");
+        }
+        if (type.isRecord()
+                && Stream.of(type.getRecordComponents())
+                        .anyMatch(component -> component.getGenericType() instanceof TypeVariable<?>)) {
+            return Optional.of("JSON-B cannot read a record component whose type is a type variable. Declare the"
+                    + " value's own type.");
+        }
+        if (!type.isRecord() && !Mutators.hasCreator(type) && !hasDefaultConstructor(type)) {
+            return Optional.of("JSON-B cannot create it. Use a record, add a public or protected constructor without"
+                    + " parameters, or mark a constructor @JsonbCreator.");
+        }
+        if (!type.isRecord()
+                && !Mutators.hasCreator(type)
+                && Property.of(type).stream().anyMatch(ReadProblems::isOptionalField)) {
+            return Optional.of("JSON-B omits an empty Optional, which leaves its field as it was initialised. Use a"
+                    + " record, or a nullable field behind a getter that returns the Optional.");
+        }
+        // A record's canonical constructor is called even where JSON-B would choose another.
+        List<String> doubtful =
+                CanonicalRecords.supports(type) ? List.of() : Mutators.doubtful(type, Property.of(type));
+        return doubtful.isEmpty()
+                ? Optional.empty()
+                : Optional.of("JSON-B cannot set " + doubtful + ". Unless these are constant or derived, use a record,"
+                        + " add setters and fields that are not final, or mark a constructor @JsonbCreator.");
+    }
+
+    private static boolean isOptionalField(Property property) {
+        return !property.isTransient()
+                && property.field != null
+                && property.field.getType().getName().startsWith("java.util.Optional");
+    }
+
+    private static boolean hasDefaultConstructor(Class<?> type) {
+        return !Modifier.isAbstract(type.getModifiers())
+                && Stream.of(type.getDeclaredConstructors())
+                        .anyMatch(constructor -> constructor.getParameterCount() == 0
+                                && (Modifier.isPublic(constructor.getModifiers())
+                                        || Modifier.isProtected(constructor.getModifiers())));
+    }
+}
