@@ -2,6 +2,7 @@ package org.eeoutbox.jms;
 
 import java.util.List;
 import java.util.Map;
+import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
@@ -10,6 +11,9 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** Validates and configures the channels of {@link JmsConnector}. Stateless. */
 public final class JmsBinding implements BrokerBinding, ConsumerBinding {
+
+    /** All share one transaction, which must end within its timeout even if they belong to one aggregate. */
+    private static final String CONCURRENT_UNACKED = "1000";
 
     /** For the service loader. */
     public JmsBinding() {}
@@ -47,7 +51,16 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
 
     @Override
     public Map<String, String> defaults(Settings incoming, String group) {
-        return Map.of(JmsSettings.SUBSCRIPTION, group);
+        if (incoming.concurrency().isEmpty()) {
+            return Map.of(JmsSettings.SUBSCRIPTION, group);
+        }
+        return Map.of(
+                JmsSettings.SUBSCRIPTION,
+                group,
+                JmsSettings.MAX_UNACKED,
+                CONCURRENT_UNACKED,
+                AggregateGate.ATTRIBUTE,
+                Boolean.toString(incoming.nacks()));
     }
 
     @Override

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class JmsClient {
 
-    /** Long, since a consumer may be retried while its message's transaction is open. */
-    private static final int JTA_TIMEOUT_SECONDS = 3600;
-
     private final JmsSettings settings;
     private @Nullable Provider provider;
     private @Nullable Transactions transactions;
@@ -65,7 +62,7 @@ final class JmsClient {
 
     private void beginJta() throws Exception {
         UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
-        transaction.setTransactionTimeout(JTA_TIMEOUT_SECONDS);
+        transaction.setTransactionTimeout((int) settings.transactionTimeout.toSeconds());
         transaction.begin();
         jta = transaction;
     }
@@ -81,6 +78,10 @@ final class JmsClient {
             }
         }
         return session;
+    }
+
+    boolean isInJta() {
+        return jta != null;
     }
 
     Destination destination(String name) throws JMSException {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import javax.naming.Context;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.internal.Quantities;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
@@ -21,6 +22,7 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 final class JmsSettings {
 
     static final String SUBSCRIPTION = "subscription";
+    static final String MAX_UNACKED = "max-unacked";
 
     private static final Pattern URL_SECRET = Pattern.compile("(?i)(?:password=|://[^/:@]*:(?=[^/@]*@))([^&;@)]+)");
 
@@ -36,6 +38,9 @@ final class JmsSettings {
     final boolean text;
     final boolean duplicateDetection;
     final Duration sendTimeout;
+    final Duration transactionTimeout;
+    final int maxUnacked;
+    final boolean holdsSuccessors;
 
     private final Function<String, Optional<String>> values;
     private final UnaryOperator<String> describe;
@@ -58,9 +63,12 @@ final class JmsSettings {
         subscription = value(SUBSCRIPTION).orElse(channel);
         topic = choice("destination-type", "queue", "topic").equals("topic");
         text = choice("message-type", "bytes", "text").equals("text");
-        duplicateDetection = choice("duplicate-detection", "true", "false", "yes", "no", "on", "off", "1", "0")
-                .matches("true|yes|on|1");
-        sendTimeout = sendTimeout();
+        duplicateDetection = flag("duplicate-detection", true);
+        sendTimeout = timeout("send-timeout", "30s", 1, 1);
+        // Long, since a consumer may be retried while its message's transaction is open.
+        transactionTimeout = timeout("transaction-timeout", "1h", 5, 24);
+        maxUnacked = maxUnacked();
+        holdsSuccessors = flag(AggregateGate.ATTRIBUTE, false);
     }
 
     static JmsSettings of(ChannelAttributes channel) {
@@ -117,18 +125,40 @@ final class JmsSettings {
         return Map.copyOf(environment);
     }
 
-    private Duration sendTimeout() {
-        String rule = "a duration from 1s to 1h";
+    private Duration timeout(String attribute, String fallback, int minSeconds, int maxHours) {
+        String rule = "a duration from " + minSeconds + "s to " + maxHours + "h";
         Duration timeout;
         try {
-            timeout = Quantities.duration(value("send-timeout").orElse("30s"));
+            timeout = Quantities.duration(value(attribute).orElse(fallback));
         } catch (RuntimeException e) {
-            throw invalid("send-timeout", rule);
+            throw invalid(attribute, rule);
         }
-        if (timeout.toSeconds() < 1 || timeout.toSeconds() > 3600) {
-            throw invalid("send-timeout", rule);
+        if (timeout.toSeconds() < minSeconds || timeout.toSeconds() > maxHours * 3600L) {
+            throw invalid(attribute, rule);
         }
         return timeout;
+    }
+
+    private int maxUnacked() {
+        String value = value(MAX_UNACKED).orElse("1");
+        if (!value.matches("[1-9]\\d{0,3}|10000")) {
+            throw invalid(MAX_UNACKED, "a whole number from 1 to 10000");
+        }
+        return Integer.parseInt(value);
+    }
+
+    private boolean flag(String attribute, boolean fallback) {
+        return choice(
+                        attribute,
+                        Boolean.toString(fallback),
+                        Boolean.toString(!fallback),
+                        "yes",
+                        "no",
+                        "on",
+                        "off",
+                        "1",
+                        "0")
+                .matches("true|yes|on|1");
     }
 
     /** The first is the default. Also accepts type names such as {@code jakarta.jms.Topic} and {@code TextMessage}. */

@@ -22,6 +22,13 @@ final class PropertyNames {
         return RESERVED.matcher(identifier).matches() ? "header_" + identifier : identifier;
     }
 
+    /** The inverse of {@link #ofHeader}. Any other property keeps its name. */
+    static String toHeader(String property) {
+        String name =
+                property.replaceFirst("^header_", "").replace("_HYPHEN_", "-").replace("_DOT_", ".");
+        return ofHeader(name).equals(property) ? name : property;
+    }
+
     /** Returns a mutable map. If two headers map to one name, underscores are appended to the second. */
     static Map<String, String> ofHeaders(Map<String, String> headers) {
         Map<String, String> properties = new HashMap<>();

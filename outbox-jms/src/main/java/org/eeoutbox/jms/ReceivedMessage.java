@@ -1,58 +1,71 @@
 package org.eeoutbox.jms;
 
-import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
-import jakarta.jms.MapMessage;
-import jakarta.jms.ObjectMessage;
-import jakarta.jms.StreamMessage;
-import jakarta.jms.TextMessage;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.HeaderValues;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a JMS message that other threads can read. The inbox unwraps it as {@link EventMetadata}. */
 final class ReceivedMessage implements Message<Object>, EventMetadata {
 
-    /** Fails in the consumer like any unreadable payload. An ObjectMessage is never deserialized. */
-    private record NeitherBytesNorText() {}
-
     private final Map<String, String> properties = new HashMap<>();
     private final @Nullable Object payload;
-    private final Consumer<Boolean> acked;
+    private final int deliveries;
+    private final BiConsumer<ReceivedMessage, Boolean> acked;
+    private final AtomicBoolean responded = new AtomicBoolean();
 
-    ReceivedMessage(jakarta.jms.Message message, Consumer<Boolean> acked) throws JMSException {
-        this.payload = body(message);
+    /** {@code acked} gets only the first ack or nack. */
+    ReceivedMessage(jakarta.jms.Message message, BiConsumer<ReceivedMessage, Boolean> acked) throws JMSException {
+        this.payload = Bodies.read(message);
         this.acked = acked;
         Enumeration<?> names = message.getPropertyNames();
         for (Object name : Collections.list(names)) {
             Optional.ofNullable(message.getObjectProperty(name.toString()))
-                    .ifPresent(value -> properties.put(name.toString(), value.toString()));
+                    .ifPresent(value -> properties.put(name.toString(), HeaderValues.text(value)));
+        }
+        addField("JMSMessageID", message::getJMSMessageID);
+        addField("JMSCorrelationID", message::getJMSCorrelationID);
+        addField("JMSReplyTo", message::getJMSReplyTo);
+        addField("JMSType", message::getJMSType);
+        addField("JMSTimestamp", message::getJMSTimestamp);
+        String count = properties.getOrDefault("JMSXDeliveryCount", "");
+        int redelivered = count.matches("\\d{1,9}") ? Math.max(2, Integer.parseInt(count)) : Integer.MAX_VALUE;
+        this.deliveries = message.getJMSRedelivered() ? redelivered : 1;
+    }
+
+    private void addField(String name, Callable<@Nullable Object> field) {
+        try {
+            Optional.ofNullable(field.call()).ifPresent(value -> properties.putIfAbsent(name, value.toString()));
+        } catch (Exception notInJmsForm) {
+            // A producer of another protocol has set it. That must not make the message undeliverable.
         }
     }
 
-    private static @Nullable Object body(jakarta.jms.Message message) throws JMSException {
-        if (message instanceof BytesMessage bytes) {
-            byte[] body = new byte[Math.toIntExact(bytes.getBodyLength())];
-            bytes.readBytes(body);
-            return body;
+    /** How often the broker has delivered it, from 1. */
+    int deliveries() {
+        return deliveries;
+    }
+
+    /** Roughly what the payload takes in memory, in bytes. */
+    long size() {
+        if (payload instanceof String text) {
+            return text.length();
         }
-        if (message instanceof TextMessage text) {
-            return text.getText();
-        }
-        boolean hasBody =
-                message instanceof ObjectMessage || message instanceof MapMessage || message instanceof StreamMessage;
-        return hasBody ? new NeitherBytesNorText() : null;
+        return payload instanceof byte[] bytes ? bytes.length : 0;
     }
 
     @Override
@@ -70,13 +83,27 @@ final class ReceivedMessage implements Message<Object>, EventMetadata {
         return reason -> respond(false);
     }
 
-    /** The other prefixes are those of events that reached the broker over AMQP. */
     @Override
     public Optional<String> attribute(String name) {
+        return prefix().map(prefix -> properties.get(prefix + name));
+    }
+
+    @Override
+    public Map<String, String> attributes() {
+        Map<String, String> attributes = new HashMap<>();
+        prefix().ifPresent(prefix -> properties.forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                attributes.put(name.substring(prefix.length()), value);
+            }
+        }));
+        return attributes;
+    }
+
+    /** The other prefixes are those of events that reached the broker over AMQP. */
+    private Optional<String> prefix() {
         return Stream.of(PropertyNames.ofAttribute(""), "cloudEvents:", "cloudEvents_")
                 .filter(prefix -> properties.containsKey(prefix + "id"))
-                .findFirst()
-                .map(prefix -> properties.get(prefix + name));
+                .findFirst();
     }
 
     @Override
@@ -84,8 +111,25 @@ final class ReceivedMessage implements Message<Object>, EventMetadata {
         return Optional.ofNullable(properties.getOrDefault(PropertyNames.ofHeader(name), properties.get(name)));
     }
 
+    /** By the names that the producer gave them, so that a parked copy answers {@link #header} alike. */
+    @Override
+    public Map<String, String> headers() {
+        Map<String, String> headers = new HashMap<>();
+        properties.forEach((property, value) -> {
+            String name = PropertyNames.toHeader(property);
+            if (name.equals(property)) {
+                headers.putIfAbsent(name, value);
+            } else {
+                headers.put(name, value);
+            }
+        });
+        return headers;
+    }
+
     private CompletionStage<Void> respond(boolean outcome) {
-        acked.accept(outcome);
+        if (responded.compareAndSet(false, true)) {
+            acked.accept(this, outcome);
+        }
         return CompletableFuture.completedFuture(null);
     }
 }

@@ -5,25 +5,25 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /**
- * Delivers an incoming channel's messages one at a time. An ack commits; a nack rolls back, which leaves redelivery and
- * dead letters to the broker. It polls, because servers forbid message listeners. Thread-safe.
+ * Delivers an incoming channel's messages. Their acks commit; a nack rolls back, which leaves redelivery and dead letters
+ * to the broker. It polls, because servers forbid message listeners. Thread-safe.
  */
 final class Receiver implements Subscription {
 
     private static final long POLL_MILLIS = 500;
+    private static final long BUSY_POLL_MILLIS = 100;
     private static final long RECONNECT_MILLIS = 1_000;
-    private static final int MAX_UNCOMMITTED = 100;
 
     private final JmsSettings settings;
     private final Subscriber<? super Message<?>> subscriber;
@@ -36,6 +36,7 @@ final class Receiver implements Subscription {
 
     private volatile @Nullable Thread thread;
     private long demand;
+    private @Nullable Uncommitted current;
     private @Nullable Session session;
     private @Nullable MessageConsumer consumer;
 
@@ -53,7 +54,7 @@ final class Receiver implements Subscription {
     @Override
     public synchronized void request(long messages) {
         demand = demand + messages < 0 ? Long.MAX_VALUE : demand + messages;
-        notifyAll();
+        deliver();
     }
 
     @Override
@@ -78,6 +79,7 @@ final class Receiver implements Subscription {
         } catch (InterruptedException serverStops) {
             // The flag stays clear so that the connection can be closed.
         } finally {
+            cancel();
             client.reset();
             delivery.shutdown();
         }
@@ -90,15 +92,8 @@ final class Receiver implements Subscription {
                 throw settings.withoutTransactions();
             }
             MessageConsumer source = consumer(client.begin());
-            jakarta.jms.Message next = source.receive(POLL_MILLIS);
-            for (int count = 1; next != null; count++) {
-                if (!deliver(next)) {
-                    return false;
-                }
-                // A redelivered message commits at once, or it would follow a bad one into the dead-letter queue.
-                next = next.getJMSRedelivered() || count == MAX_UNCOMMITTED || !isRunning()
-                        ? null
-                        : source.receiveNoWait();
+            if (!receive(source)) {
+                return false;
             }
             client.commit();
             return true;
@@ -114,40 +109,76 @@ final class Receiver implements Subscription {
         }
     }
 
-    private MessageConsumer consumer(Session current) throws JMSException {
-        if (consumer == null || current != session) {
+    private MessageConsumer consumer(Session active) throws JMSException {
+        if (consumer == null || active != session) {
             Destination destination = client.destination(settings.destination);
             consumer = destination instanceof Topic topic
-                    ? current.createSharedDurableConsumer(topic, settings.subscription)
-                    : current.createConsumer(destination);
-            session = current;
+                    ? active.createSharedDurableConsumer(topic, settings.subscription)
+                    : active.createConsumer(destination);
+            session = active;
             client.startDelivery();
         }
         return consumer;
     }
 
-    /** Returns whether the message was acked. */
-    private boolean deliver(jakarta.jms.Message received) throws JMSException, InterruptedException {
-        CompletableFuture<Boolean> acked = new CompletableFuture<>();
-        Message<?> message = new ReceivedMessage(received, outcome -> {
-            synchronized (this) {
-                acked.complete(outcome);
-                notifyAll();
+    /** Receives one transaction's messages, and returns whether all were acked. Later responses have no effect. */
+    private boolean receive(MessageConsumer source) throws JMSException, InterruptedException {
+        Uncommitted messages = new Uncommitted(settings, client.isInJta(), System::nanoTime);
+        update(() -> current = messages);
+        try {
+            Step step;
+            while ((step = awaitStep(messages)) == Step.RECEIVE) {
+                receiveOne(source, messages);
             }
-        });
-        synchronized (this) {
-            while (isRunning() && demand == 0) {
-                wait();
-            }
-            if (isRunning()) {
-                demand--;
-                delivery.execute(() -> subscriber.onNext(message));
-            }
-            while (isRunning() && !acked.isDone()) {
-                wait();
-            }
+            return step == Step.COMMIT;
+        } finally {
+            update(messages::abandon);
         }
-        return acked.getNow(false);
+    }
+
+    private void receiveOne(MessageConsumer source, Uncommitted messages) throws JMSException {
+        boolean first;
+        boolean idle;
+        synchronized (this) {
+            first = messages.isEmpty();
+            idle = messages.isAcked();
+        }
+        jakarta.jms.Message next =
+                idle && !first ? source.receiveNoWait() : source.receive(first ? POLL_MILLIS : BUSY_POLL_MILLIS);
+        if (next != null) {
+            var message = new ReceivedMessage(next, (each, ack) -> update(() -> messages.respond(each, ack)));
+            update(() -> messages.add(message));
+        } else if (idle) {
+            update(messages::seal);
+        }
+    }
+
+    private synchronized Step awaitStep(Uncommitted messages) throws InterruptedException {
+        while (isRunning()) {
+            Step step = messages.next();
+            if (step != Step.WAIT) {
+                return step;
+            }
+            wait(BUSY_POLL_MILLIS);
+        }
+        return messages.isAcked() ? Step.COMMIT : Step.ROLL_BACK;
+    }
+
+    private synchronized void update(Runnable change) {
+        change.run();
+        deliver();
+    }
+
+    private synchronized void deliver() {
+        while (isRunning() && demand > 0 && current != null) {
+            Message<?> message = current.poll();
+            if (message == null) {
+                break;
+            }
+            demand--;
+            delivery.execute(() -> subscriber.onNext(message));
+        }
+        notifyAll();
     }
 
     private boolean isRunning() {

@@ -20,6 +20,9 @@ class JmsSettingsTest {
         "duplicate-detection,maybe,true or false",
         "send-timeout,soon,1s to 1h",
         "send-timeout,0s,1s to 1h",
+        "transaction-timeout,1s,5s to 24h",
+        "max-unacked,0,1 to 10000",
+        "hold-successors,maybe,false or true",
         "password,hunter2,username is not set",
         "provider-url,vm://0?password=hunter2,initial-context-factory is not set"
     })

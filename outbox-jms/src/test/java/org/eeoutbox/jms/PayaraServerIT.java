@@ -1,5 +1,7 @@
 package org.eeoutbox.jms;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import org.eeoutbox.lab.GlassFishDomain;
@@ -13,6 +15,10 @@ class PayaraServerIT extends ServerContract {
         QUEUES.forEach(name -> server.asadmin(resource("Queue", name)));
         server.systemProperty("imq.autocreate.destination.maxBytesPerMsg", "10000")
                 .asadmin(resource("Queue", "tiny"));
+        server.asadmin("create-connector-connection-pool --raname=jmsra --transactionsupport=NoTransaction"
+                        + " --connectiondefinition=jakarta.jms.ConnectionFactory plain")
+                .asadmin("create-connector-resource --poolname=plain jms/plain")
+                .systemProperty("mp.messaging.outgoing.jobs.connection-factory", "jms/plain");
         return server.asadmin(resource("Topic", "news")).deploy(war).start();
     }
 
@@ -23,6 +29,14 @@ class PayaraServerIT extends ServerContract {
     @Override
     boolean needsLibrary(String jar) {
         return !jar.matches(".*(kafka|zstd|lz4|snappy).*");
+    }
+
+    /** OpenMQ's sessions do not report whether they are enlisted. */
+    @Test
+    @Override
+    void aTypedConsumerGetsANackedMessageAgain() throws Exception {
+        super.aTypedConsumerGetsANackedMessageAgain();
+        assertThat(log()).anyMatch(line -> line.contains("'jms/plain', with no transactions"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.ServerProcess;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import shop.Driver;
 import shop.Effect;
+import shop.Shipper;
 import shop.Workers;
 
 /** WildFly's pooled connection factories, with each kind of transaction support. */
@@ -51,6 +53,15 @@ class PooledFactoryIT {
             outbox.consumer.%1$s.on-failure=nack
             """;
 
+    private static final String CONCURRENT = """
+            mp.messaging.incoming.parcels.connector=outbox-jms
+            mp.messaging.incoming.parcels.destination=java:/jms/parcels
+            mp.messaging.incoming.parcels.connection-factory=java:/JmsXA
+            mp.messaging.incoming.parcels.transaction-timeout=5s
+            outbox.consumer.parcels.concurrency=8
+            outbox.consumer.parcels.on-failure=quarantine
+            """;
+
     private static ServerProcess server;
 
     @BeforeAll
@@ -60,7 +71,7 @@ class PooledFactoryIT {
                 WildFly.in(directory).configuration("standalone-full.xml").reactiveMessaging();
         FACTORIES.forEach((name, support) -> wildFly.cli(broker + "pooled-connection-factory=" + name
                 + ":add(connectors=[in-vm],entries=[java:/factory/" + name + "]," + support + ")"));
-        for (String name : List.of("xa", "local", "own", "none", "refused")) {
+        for (String name : List.of("xa", "local", "own", "none", "refused", "parcels")) {
             wildFly.cli(broker + "jms-queue=" + name + ":add(entries=[java:/jms/" + name + "])")
                     .cli("/subsystem=datasources/data-source=" + name + ":add(driver-name=h2,jndi-name=java:/jdbc/"
                             + name + ",connection-url=\"jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1\")");
@@ -68,25 +79,30 @@ class PooledFactoryIT {
         for (String name : FACTORIES.keySet()) {
             wildFly.deploy(war(directory, name, name, name.equals("none") ? "xa" : name));
         }
-        server = wildFly.start();
+        server = wildFly.deploy(
+                        war(directory, "parcels", CONFIGURATION.formatted("parcels", "xa") + CONCURRENT, Shipper.class))
+                .start();
     }
 
     private static Path war(Path directory, String name, String outgoing, String incoming) throws IOException {
+        String configuration = CONFIGURATION.formatted(name, outgoing)
+                + INCOMING.formatted("first", name, incoming)
+                + INCOMING.formatted("second", name, incoming);
+        return war(directory, name, configuration, Workers.class);
+    }
+
+    private static Path war(Path directory, String name, String configuration, Class<?> consumer) throws IOException {
         String unit = Files.readString(Path.of("../examples/quickstart/src/main/resources/META-INF/persistence.xml"))
                 .replaceFirst("<mapping-file>", "<jta-data-source>java:/jdbc/" + name + "</jta-data-source>$0");
         return War.create(directory.resolve(name + ".war"))
                 .withLibrariesOf(
                         ServerContract.QUICKSTART, jar -> jar.matches("(outbox-(api|jpa|ejb-relay)|uuid-creator)-.*"))
                 .withLibrary(Classpath.jar(JmsConnector.class.getName()))
-                .withResource(
-                        "META-INF/microprofile-config.properties",
-                        CONFIGURATION.formatted(name, outgoing)
-                                + INCOMING.formatted("first", name, incoming)
-                                + INCOMING.formatted("second", name, incoming))
+                .withResource("META-INF/microprofile-config.properties", configuration)
                 .withResource("META-INF/persistence.xml", unit)
                 .withClass(Driver.class)
                 .withClass(Effect.class)
-                .withClass(Workers.class)
+                .withClass(consumer)
                 .path();
     }
 
@@ -125,6 +141,30 @@ class PooledFactoryIT {
                 .until(() -> (Files.exists(failed) && Files.size(failed) > 0)
                         || Files.exists(deployments.resolve("refused.war.deployed")));
         assertThat(failed).content().contains("java:/factory/none", "allow-local-transactions");
+    }
+
+    @Test
+    void concurrentCallsKeepTheirOrderPastAParkedEventAndATransactionTimeout() throws Exception {
+        assertThat(get("parcels/append/jobs/parcel/20/5").statusCode()).isEqualTo(200);
+
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> get("parcels/effects/shipper").body().lines().count() >= 96
+                        && log().stream().anyMatch(line -> line.contains("OUTBOX-502 Channel 'parcels'"))
+                        && get("parcels/browse/parcels").body().isEmpty());
+        List<String> effects = get("parcels/effects/shipper").body().lines().toList();
+        for (int i = 0; i < 20; i++) {
+            String parcel = "parcel" + i + " ";
+            assertThat(effects)
+                    .filteredOn(effect -> effect.startsWith(parcel))
+                    .isEqualTo(IntStream.rangeClosed(1, i == 0 ? 1 : 5)
+                            .mapToObj(step -> parcel + step)
+                            .toList());
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                get("parcels/quarantine/parcels@shipper").body().lines())
+                        .containsExactly("parcel0"));
     }
 
     /** Each channel has an inbox of its own, so a redelivery to the other one repeats an effect. */

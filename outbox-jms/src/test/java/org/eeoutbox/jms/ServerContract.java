@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.Http;
@@ -97,9 +98,7 @@ abstract class ServerContract {
         }
         assertThat(call("published/routed")).noneMatch(id -> id.startsWith("missing"));
         assertThat(call("quarantine/routed")).noneMatch(id -> id.startsWith("missing"));
-        assertThat(new String(Files.readAllBytes(server.log()), UTF_8)
-                        .lines()
-                        .filter(line -> line.contains("OUTBOX-501")))
+        assertThat(log().filter(line -> line.contains("OUTBOX-501") && line.contains("DefaultJMS")))
                 .isNotEmpty()
                 .allMatch(line -> line.contains(transactions() + " transactions"));
     }
@@ -146,6 +145,10 @@ abstract class ServerContract {
         awaitLines("effects/worker", 6);
         awaitLines("browse/jobs", 0);
         assertThat(call("effects/worker")).containsExactly("1", "2", "3", "4", "5", "6");
+    }
+
+    final Stream<String> log() throws IOException {
+        return new String(Files.readAllBytes(server.log()), UTF_8).lines();
     }
 
     final void awaitLines(String command, int count) {

@@ -4,15 +4,15 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.internal.LogLimiter;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -21,12 +21,16 @@ import org.reactivestreams.Subscription;
 /** Feeds one subscriber from a queue, on a thread of its own, and reconnects until it is cancelled. Thread-safe. */
 final class QueueSubscription implements Subscription {
 
+    static final int PREFETCH = 100;
+
     private static final long MIN_DELAY_MILLIS = 250;
     private static final long MAX_DELAY_MILLIS = 5_000;
     private static final long STOP_MILLIS = 3_000;
+    private static final long LAST_ACKS_MILLIS = 1_000;
 
     /** A validated incoming channel. */
-    record Source(String channel, Connections connections, Topology.BoundQueue queue, int prefetch) {
+    record Source(
+            String channel, Connections connections, Topology.BoundQueue queue, int prefetch, boolean holdsSuccessors) {
 
         static Source of(Attributes attributes) {
             String strategy =
@@ -37,7 +41,8 @@ final class QueueSubscription implements Subscription {
                     attributes.channel(),
                     new Connections(attributes),
                     Topology.BoundQueue.of(attributes, strategy.equals("reject")),
-                    attributes.unsignedShort("prefetch", 100));
+                    attributes.unsignedShort("prefetch", PREFETCH),
+                    attributes.flag(AggregateGate.ATTRIBUTE, false) && !strategy.equals("reject"));
         }
     }
 
@@ -130,7 +135,8 @@ final class QueueSubscription implements Subscription {
     private final class Session {
 
         private final Channel channel;
-        private final Queue<Delivery> prefetched = new ArrayDeque<>();
+        private final AggregateGate<ReceivedMessage> prefetched = new AggregateGate<>();
+        private int outstanding;
         private @Nullable String endReason;
 
         Session(Channel channel) {
@@ -144,7 +150,7 @@ final class QueueSubscription implements Subscription {
             channel.basicConsume(
                     source.queue().name(),
                     false,
-                    (tag, delivery) -> update(() -> prefetched.add(delivery)),
+                    (tag, delivery) -> received(delivery),
                     tag -> end("the queue was deleted or is unavailable"));
             Optional.ofNullable(limiter.admit("consuming"))
                     .ifPresent(suppressed -> RabbitLog.CONSUMING.log(
@@ -152,26 +158,53 @@ final class QueueSubscription implements Subscription {
                             source.queue().name(),
                             source.connections().endpoint(),
                             suppressed));
-            while (true) {
-                Delivery delivery;
-                synchronized (lock) {
-                    while (!cancelled && endReason == null && (demand == 0 || prefetched.isEmpty())) {
-                        lock.wait();
-                    }
-                    if (cancelled || endReason != null) {
-                        return Objects.requireNonNullElse(endReason, "cancelled");
-                    }
-                    demand--;
-                    delivery = prefetched.remove();
+            for (ReceivedMessage next = awaitMessage(); next != null; next = awaitMessage()) {
+                subscriber.onNext(next);
+            }
+            return awaitLastAcks();
+        }
+
+        private void received(Delivery delivery) {
+            long tag = delivery.getEnvelope().getDeliveryTag();
+            EventMetadata metadata = ReceivedMessage.metadata(delivery);
+            String aggregate = source.holdsSuccessors() ? AggregateGate.aggregateOf(metadata) : null;
+            var message = new ReceivedMessage(delivery, metadata, () -> ack(tag, aggregate), () -> nack(tag));
+            update(() -> prefetched.add(aggregate, message));
+        }
+
+        /** Null at the end of the session. */
+        private @Nullable ReceivedMessage awaitMessage() throws InterruptedException {
+            synchronized (lock) {
+                while (!cancelled && endReason == null && (demand == 0 || !prefetched.hasNext())) {
+                    lock.wait();
                 }
-                long tag = delivery.getEnvelope().getDeliveryTag();
-                subscriber.onNext(new ReceivedMessage(delivery, () -> ack(tag), () -> nack(tag)));
+                if (cancelled || endReason != null) {
+                    return null;
+                }
+                demand--;
+                outstanding++;
+                return prefetched.poll();
             }
         }
 
-        private void ack(long tag) {
-            update(() -> delayMillis = MIN_DELAY_MILLIS);
+        /** The acks of other aggregates have waited behind a nack. Without them, one bad message would stop them all. */
+        private String awaitLastAcks() throws InterruptedException {
+            long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_ACKS_MILLIS);
+            synchronized (lock) {
+                while (source.holdsSuccessors() && !cancelled && outstanding > 0 && deadline - System.nanoTime() > 0) {
+                    TimeUnit.NANOSECONDS.timedWait(lock, deadline - System.nanoTime());
+                }
+                return Objects.requireNonNullElse(endReason, "cancelled");
+            }
+        }
+
+        private void ack(long tag, @Nullable String aggregate) {
             respond(open -> open.basicAck(tag, false));
+            update(() -> {
+                delayMillis = MIN_DELAY_MILLIS;
+                outstanding--;
+                prefetched.acked(aggregate);
+            });
         }
 
         private void nack(long tag) {
@@ -181,6 +214,7 @@ final class QueueSubscription implements Subscription {
                 // Requeueing only this message would let the prefetched ones overtake it, and retry without a pause.
                 end("a message was nacked and is requeued");
             }
+            update(() -> outstanding--);
         }
 
         /** A lost response causes a redelivery. Failing instead would make Reactive Messaging cancel the channel. */

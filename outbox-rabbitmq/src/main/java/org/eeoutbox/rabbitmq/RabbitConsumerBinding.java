@@ -6,10 +6,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.spi.broker.ConsumerBinding;
 
 /** Gives each group of typed consumers a queue of its own, as a consumer group has its own offsets on Kafka. */
 public final class RabbitConsumerBinding implements ConsumerBinding {
+
+    /** How far other aggregates can get ahead of a slow call. RabbitMQ cannot limit the prefetch in bytes. */
+    private static final int PREFETCH_PER_CALL = 50;
+
+    private static final int MAX_PREFETCH = 2_000;
 
     private static final List<String> INHERITED = List.of(
             "uri",
@@ -39,7 +45,16 @@ public final class RabbitConsumerBinding implements ConsumerBinding {
 
     @Override
     public Map<String, String> defaults(Settings incoming, String group) {
-        return usesDefaultExchange(incoming) ? Map.of() : Map.of("queue.name", group);
+        Map<String, String> defaults = new HashMap<>();
+        if (!usesDefaultExchange(incoming)) {
+            defaults.put("queue.name", group);
+        }
+        incoming.concurrency().ifPresent(calls -> {
+            int prefetch = Math.max(QueueSubscription.PREFETCH, Math.min(calls * PREFETCH_PER_CALL, MAX_PREFETCH));
+            defaults.put("prefetch", Integer.toString(prefetch));
+            defaults.put(AggregateGate.ATTRIBUTE, Boolean.toString(incoming.nacks()));
+        });
+        return defaults;
     }
 
     @Override

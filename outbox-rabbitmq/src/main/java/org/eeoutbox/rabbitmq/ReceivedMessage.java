@@ -1,10 +1,7 @@
 package org.eeoutbox.rabbitmq;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Delivery;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.HeaderValues;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery. The inbox unwraps it as {@link EventMetadata}, since the specification's message has no headers. */
@@ -26,13 +24,15 @@ final class ReceivedMessage implements Message<byte[]> {
     private static final List<String> PREFIXES = List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
 
     private final Delivery delivery;
+    private final EventMetadata metadata;
     private final Runnable ack;
     private final Runnable nack;
 
     /** The broker closes the channel at a second response to one delivery. */
     private final AtomicBoolean responded = new AtomicBoolean();
 
-    ReceivedMessage(Delivery delivery, Runnable ack, Runnable nack) {
+    ReceivedMessage(Delivery delivery, EventMetadata metadata, Runnable ack, Runnable nack) {
+        this.metadata = metadata;
         this.delivery = delivery;
         this.ack = ack;
         this.nack = nack;
@@ -64,17 +64,17 @@ final class ReceivedMessage implements Message<byte[]> {
 
     @Override
     public <C> C unwrap(Class<C> type) {
-        return type == EventMetadata.class ? type.cast(metadata()) : Message.super.unwrap(type);
+        return type == EventMetadata.class ? type.cast(metadata) : Message.super.unwrap(type);
     }
 
     /** All attributes have the id's prefix, so that no other header overrides one. */
-    private EventMetadata metadata() {
+    static EventMetadata metadata(Delivery delivery) {
         AMQP.BasicProperties properties = delivery.getProperties();
         Map<String, String> headers = new HashMap<>();
         Objects.requireNonNullElse(properties.getHeaders(), Map.<String, Object>of())
                 .forEach((name, value) -> {
                     if (value != null) {
-                        headers.put(name, text(value));
+                        headers.put(name, HeaderValues.text(value));
                     }
                 });
         Map<String, String> attributes = new HashMap<>();
@@ -92,13 +92,30 @@ final class ReceivedMessage implements Message<byte[]> {
                 attributes.put(name.substring(prefix.length()), value);
             }
         });
+        fields(delivery).forEach((name, value) -> {
+            if (value != null) {
+                headers.putIfAbsent("amqp." + name, HeaderValues.text(value));
+            }
+        });
         return EventMetadata.of(attributes, headers);
     }
 
-    private static String text(Object value) {
-        if (value instanceof Date time) {
-            return time.toInstant().toString();
-        }
-        return value instanceof byte[] bytes ? new String(bytes, UTF_8) : value.toString();
+    /** What a message has besides its headers and its content type, so that a parked copy keeps it. */
+    private static Map<String, @Nullable Object> fields(Delivery delivery) {
+        AMQP.BasicProperties properties = delivery.getProperties();
+        Map<String, @Nullable Object> fields = new HashMap<>();
+        fields.put("exchange", delivery.getEnvelope().getExchange());
+        fields.put("routing-key", delivery.getEnvelope().getRoutingKey());
+        fields.put("message-id", properties.getMessageId());
+        fields.put("correlation-id", properties.getCorrelationId());
+        fields.put("reply-to", properties.getReplyTo());
+        fields.put("content-encoding", properties.getContentEncoding());
+        fields.put("type", properties.getType());
+        fields.put("app-id", properties.getAppId());
+        fields.put("user-id", properties.getUserId());
+        fields.put("timestamp", properties.getTimestamp());
+        fields.put("expiration", properties.getExpiration());
+        fields.put("priority", properties.getPriority());
+        return fields;
     }
 }

@@ -73,6 +73,17 @@ class ConfigurationTest {
         assertThat(loopback(Map.of("exchange.name", "amq.default"))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 100", "8, 400", "256, 2000"})
+    void thePrefetchFollowsTheConcurrency(int concurrency, String prefetch) {
+        var serial = new ConsumerBinding.Settings("orders", "outbox-rabbitmq", Map.of(), name -> Map.of());
+
+        assertThat(new RabbitConsumerBinding().defaults(serial, "billing")).containsOnlyKeys("queue.name");
+        assertThat(new RabbitConsumerBinding().defaults(serial.concurrent(concurrency, false), "billing"))
+                .containsEntry("prefetch", prefetch)
+                .containsEntry("hold-successors", "false");
+    }
+
     @Test
     void anEmitterOfTheApplicationIsNacked() {
         assertThat(wiring.outgoing("orders").apply("text").join()).contains("only the outbox's events");

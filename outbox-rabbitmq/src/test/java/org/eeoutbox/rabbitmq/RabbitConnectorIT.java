@@ -223,6 +223,79 @@ class RabbitConnectorIT {
     }
 
     @Test
+    void aHeldSuccessorFollowsTheRedeliveryWhileOtherAggregatesKeepTheirAcks() throws Exception {
+        admin.createQueue("held", Map.of("x-queue-type", "quorum"));
+        publishSubjects("held", "a", "a", "b", "b");
+        Supplier<Message<?>> in = subscribe(wiring.incoming("held", TO_QUEUE, "hold-successors=true"));
+        List<Message<?>> first = Stream.generate(in).limit(2).toList();
+        assertThat(first).map(RabbitConnectorIT::number).containsExactly(0, 2);
+
+        first.get(0).nack(new IllegalStateException());
+        first.get(1).ack();
+
+        List<Message<?>> second = Stream.generate(in).limit(2).toList();
+        assertThat(second).map(RabbitConnectorIT::number).containsExactly(0, 3);
+        second.get(0).ack();
+        assertThat(number(in.get())).isEqualTo(1);
+    }
+
+    @Test
+    void aLateAckFromBeforeAReconnectionAcksNoOtherMessage() throws Exception {
+        admin.createQueue("stale", Map.of("x-queue-type", "quorum"));
+        publishSubjects("stale", "a", "a", "b");
+        Supplier<Message<?>> in = subscribe(wiring.incoming("stale", TO_QUEUE));
+        List<Message<?>> before = Stream.generate(in).limit(3).toList();
+
+        broker.control("close_all_connections", "test");
+        List<Message<?>> after = Stream.generate(in).limit(3).toList();
+        before.forEach(Message::ack);
+        after.get(0).ack();
+        after.get(1).nack(new IllegalStateException());
+
+        assertThat(after).map(RabbitConnectorIT::number).containsExactly(0, 1, 2);
+        assertThat(Stream.generate(in).limit(2).map(RabbitConnectorIT::number)).containsExactly(1, 2);
+    }
+
+    @Test
+    void theMetadataListsEverythingThatAForeignMessageHas() throws Exception {
+        admin.createQueue("foreign", Map.of());
+        var properties = new AMQP.BasicProperties.Builder()
+                .correlationId("c-1")
+                .replyTo("answers")
+                .contentEncoding("gzip")
+                .headers(Map.of(
+                        "count", 7, "binary", new byte[] {-1, 0}, "table", Map.of("list", List.of("é", new byte[] {'x'
+                        }))))
+                .build();
+        admin.run(channel -> channel.basicPublish("", "foreign", properties, new byte[1]));
+
+        assertThat(subscribe(wiring.incoming("foreign", TO_QUEUE))
+                        .get()
+                        .unwrap(EventMetadata.class)
+                        .headers())
+                .containsAllEntriesOf(Map.of(
+                        "count", "7",
+                        "binary", "/wA=",
+                        "table", "{list=[é, x]}",
+                        "amqp.correlation-id", "c-1",
+                        "amqp.reply-to", "answers",
+                        "amqp.content-encoding", "gzip",
+                        "amqp.routing-key", "foreign"));
+    }
+
+    /** Each message's body is its index. */
+    private void publishSubjects(String queue, String... subjects) throws Exception {
+        admin.run(channel -> {
+            channel.txSelect();
+            for (int i = 0; i < subjects.length; i++) {
+                var properties = new AMQP.BasicProperties.Builder().headers(Map.of("ce_subject", subjects[i]));
+                channel.basicPublish("", queue, properties.build(), new byte[] {(byte) i});
+            }
+            channel.txCommit();
+        });
+    }
+
+    @Test
     void rejectUsesTheDeadLetterExchangeOfAnExistingQueue() throws Exception {
         admin.createQueue("dead", Map.of());
         admin.createQueue("rejects", Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "dead"));

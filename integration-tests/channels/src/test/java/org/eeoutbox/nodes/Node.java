@@ -9,7 +9,8 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.jpa.inbox.WithoutInbox;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.delivery.ConsumerRuntime;
+import org.eeoutbox.relay.channel.ConsumerWiring;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.testing.internal.RelayContainer;
 
 /** An application in Weld SE with one typed consumer, on the channel "steps". Several can run in one JVM. */
@@ -29,20 +30,24 @@ final class Node implements AutoCloseable {
     }
 
     private final SeContainer container;
+    private final DeliveryEngine engine;
 
     /** Only the first node applies the settings; the others share them. */
     Node(boolean first, Map<String, String> settings, BiConsumer<Node, Step> work) {
         Class<?>[] beans = {Consumer.class, WithoutInbox.class};
         container = first ? RelayContainer.start(settings, beans) : RelayContainer.startAnother(beans);
         container.select(Consumer.class).get().work = step -> work.accept(this, step);
-        container.select(ChannelExtension.class).get().subscribe(container, Thread::new);
+        ConsumerWiring wiring = container.select(ChannelExtension.class).get().consumers();
+        engine = wiring.engine(container, Thread::new).orElseThrow();
+        wiring.subscribe(engine, container);
+        engine.start();
     }
 
     /** Stops the consumers and then the connector, as an undeployment does. */
     @Override
     public void close() {
         if (container.isRunning()) {
-            container.select(ConsumerRuntime.class).get().stop(Duration.ofSeconds(1), () -> {});
+            engine.stop(Duration.ofSeconds(1), () -> {});
             container.close();
         }
     }

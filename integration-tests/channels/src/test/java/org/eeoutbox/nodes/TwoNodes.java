@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -23,12 +24,15 @@ import org.eeoutbox.nodes.Node.Step;
 import org.eeoutbox.testing.internal.RelayContainer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes consume one destination. An event's first successful call counts as its effect, as with the inbox. */
 abstract class TwoNodes {
 
     static final String INCOMING = "mp.messaging.incoming.steps.";
     private static final int STEPS = 8;
+    private static final List<String> AGGREGATES = List.of("a", "b", "c");
     private static final Step THIRD = new Step("a", 3);
 
     final String destination = "steps-" + UUID.randomUUID();
@@ -67,40 +71,76 @@ abstract class TwoNodes {
         RelayContainer.releaseConfig();
     }
 
-    @Test
-    void aRetriedEventPrecedesItsSuccessors() throws Exception {
-        startNodes((node, step) -> failIf(step.equals(THIRD) && failures.get() < 3));
-        publishSteps("a");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetriedEventPrecedesItsSuccessors(boolean concurrent) throws Exception {
+        startNodes(concurrent, (node, step) -> failIf(step.equals(THIRD) && failures.get() < 3));
+        publishSteps(AGGREGATES);
 
-        assertInOrder("a");
+        assertInOrder(AGGREGATES);
         assertThat(failures).hasValue(3);
     }
 
-    @Test
-    void aNackedEventPrecedesItsSuccessors() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNackedEventPrecedesItsSuccessors(boolean concurrent) throws Exception {
         assumeTrue(redeliversInOrder());
         settings.putAll(Map.of("outbox.attempts.max", "2", "outbox.consumer.steps.on-failure", "nack"));
-        startNodes((node, step) -> failIf(step.equals(THIRD) && failures.get() < 6));
-        publishSteps("a");
+        startNodes(concurrent, (node, step) -> failIf(step.equals(THIRD) && failures.get() < 6));
+        publishSteps(AGGREGATES);
 
-        assertInOrder("a");
+        assertInOrder(AGGREGATES);
         assertThat(failures).hasValue(6);
     }
 
-    @Test
-    void theOtherNodeContinuesInOrderWhenOneStopsWhileItRetries() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOtherNodeContinuesInOrderWhenOneStopsWhileItRetries(boolean concurrent) throws Exception {
         AtomicReference<Node> failing = new AtomicReference<>();
-        startNodes((node, step) ->
-                failIf(step.equals(THIRD) && (failing.compareAndSet(null, node) || failing.get() == node)));
-        publishSteps("a");
+        startNodes(
+                concurrent,
+                (node, step) ->
+                        failIf(step.equals(THIRD) && (failing.compareAndSet(null, node) || failing.get() == node)));
+        publishSteps(AGGREGATES);
         eventually().until(() -> failures.get() >= 2);
 
         failing.get().close();
 
-        assertInOrder("a");
+        assertInOrder(AGGREGATES);
     }
 
-    private void startNodes(BiConsumer<Node, Step> work) throws Exception {
+    /** More events than a channel of one at a time prefetches or commits together. */
+    @Test
+    void otherAggregatesPassAHangingCallAndNoAckDoes() throws Exception {
+        AtomicReference<Node> hanging = new AtomicReference<>();
+        startNodes(true, (node, step) -> {
+            if (step.equals(THIRD) && (hanging.compareAndSet(null, node) || hanging.get() == node)) {
+                hang();
+            }
+        });
+        publishSteps(List.of("a"));
+        eventually().until(() -> hanging.get() != null);
+        List<String> others = IntStream.range(0, 40).mapToObj(i -> "other-" + i).toList();
+        publishSteps(others);
+
+        assertInOrder(others);
+        assertThat(numbers("a")).containsExactly(1, 2);
+        hanging.get().close();
+        assertInOrder(List.of("a"));
+    }
+
+    private static void hang() {
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException nodeStops) {
+            throw new IllegalStateException(nodeStops);
+        }
+    }
+
+    private void startNodes(boolean concurrent, BiConsumer<Node, Step> work) throws Exception {
+        if (concurrent) {
+            settings.put("outbox.consumer.steps.concurrency", "8");
+        }
         createDestination().forEach((name, value) -> settings.put(INCOMING + name, value));
         for (int i = 0; i < 2; i++) {
             nodes.add(new Node(i == 0, settings, (node, step) -> {
@@ -119,9 +159,11 @@ abstract class TwoNodes {
         }
     }
 
-    private void publishSteps(String aggregate) throws Exception {
+    private void publishSteps(List<String> aggregates) throws Exception {
         for (int number = 1; number <= STEPS; number++) {
-            publish(new Step(aggregate, number));
+            for (String aggregate : aggregates) {
+                publish(new Step(aggregate, number));
+            }
         }
     }
 
@@ -140,10 +182,12 @@ abstract class TwoNodes {
                         .getBytes(UTF_8));
     }
 
-    private void assertInOrder(String aggregate) {
-        eventually().until(() -> numbers(aggregate).size() == STEPS);
-        assertThat(numbers(aggregate))
-                .isEqualTo(IntStream.rangeClosed(1, STEPS).boxed().toList());
+    private void assertInOrder(List<String> aggregates) {
+        eventually()
+                .until(() -> aggregates.stream().allMatch(each -> numbers(each).size() == STEPS));
+        assertThat(aggregates)
+                .allSatisfy(each -> assertThat(numbers(each))
+                        .isEqualTo(IntStream.rangeClosed(1, STEPS).boxed().toList()));
     }
 
     private List<Integer> numbers(String aggregate) {

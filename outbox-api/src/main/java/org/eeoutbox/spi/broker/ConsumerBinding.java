@@ -1,7 +1,9 @@
 package org.eeoutbox.spi.broker;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -21,10 +23,46 @@ public interface ConsumerBinding {
      *     do not exist yet
      */
     record Settings(
-            String name,
-            String connector,
-            Map<String, String> attributes,
-            Function<String, Map<String, Object>> maps) {}
+            String name, String connector, Map<String, String> attributes, Function<String, Map<String, Object>> maps) {
+
+        private static final String CONCURRENCY = "outbox.concurrency";
+        private static final String NACKS = "outbox.nacks";
+
+        /**
+         * Describes consumers that take several messages at a time.
+         *
+         * @param concurrency how many calls run at once
+         * @param nacks whether a message that keeps failing is nacked
+         * @return a copy with two more attributes, whose names begin with {@code outbox.}
+         */
+        public Settings concurrent(int concurrency, boolean nacks) {
+            Map<String, String> all = new HashMap<>(attributes);
+            all.put(CONCURRENCY, Integer.toString(concurrency));
+            all.put(NACKS, Boolean.toString(nacks));
+            return new Settings(name, connector, all, maps);
+        }
+
+        /**
+         * Reads whether the consumers request further messages before they ack. They then ack and nack in the order of
+         * arrival, from any thread.
+         *
+         * @return how many calls run at once, which may be 1; empty if the consumers take one message at a time
+         */
+        public OptionalInt concurrency() {
+            String value = attributes.get(CONCURRENCY);
+            return value == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
+        }
+
+        /**
+         * Reads whether such consumers nack. They go on with the aggregate's next message if they have it, so a connector
+         * that redelivers keeps the order only by holding that back until the ack.
+         *
+         * @return {@code false} if {@link #concurrency} is empty
+         */
+        public boolean nacks() {
+            return Boolean.parseBoolean(attributes.get(NACKS));
+        }
+    }
 
     /**
      * Selects this binding for a channel.

@@ -236,9 +236,17 @@ public final class ConsumerRoutes {
                 .orElse(Map.of());
         ChannelProperties given = new ChannelProperties(config, MessagingKeys.incoming(name), Map.of(), inherited);
         Map<String, String> defaults = binding(given)
-                .map(each -> each.defaults(settings(name, given, maps), discovery.group(channel)))
+                .map(each ->
+                        each.defaults(withConcurrency(channel, settings(name, given, maps)), discovery.group(channel)))
                 .orElse(Map.of());
         return new ChannelProperties(config, given.prefix(), defaults, inherited);
+    }
+
+    private ConsumerBinding.Settings withConcurrency(String channel, ConsumerBinding.Settings incoming) {
+        ConsumerSettings consumers = consumerSettings.get(channel); // Null while they are being read.
+        return consumers != null && (consumers.concurrency().isPresent() || consumers.parks())
+                ? incoming.concurrent(consumers.concurrency().orElse(1), consumers.onFailure() == OnFailure.NACK)
+                : incoming;
     }
 
     private static ConsumerBinding.Settings settings(

@@ -45,6 +45,7 @@ final class ParkedCopy {
     static UUID id(String channel, EventMetadata event) {
         Optional<String> identity = event.attribute("id")
                 .map(id -> event.attribute("source").orElse("") + '\n' + id)
+                .or(() -> event.header("JMSMessageID"))
                 .or(() ->
                         event instanceof BrokerRecord record && record.details().containsKey("offset")
                                 ? Optional.of(new TreeMap<>(record.details()).toString())

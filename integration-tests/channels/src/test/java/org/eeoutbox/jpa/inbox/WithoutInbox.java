@@ -16,6 +16,8 @@ public class WithoutInbox {
         return (ConsumerSupport) Proxy.newProxyInstance(
                 loader, new Class<?>[] {ConsumerSupport.class}, (self, method, arguments) -> switch (method.getName()) {
                     case "read" -> IncomingMessage.of(arguments[0]).envelope(loader);
+                    case "unwrap" -> arguments[0];
+                    case "isDatabaseAvailable" -> true;
                     case "fromJson" ->
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
