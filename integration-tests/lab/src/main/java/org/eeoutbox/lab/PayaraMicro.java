@@ -5,6 +5,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -17,6 +19,7 @@ import java.util.function.Function;
 public final class PayaraMicro implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration DEPLOYMENT_TIMEOUT = Duration.ofMinutes(5);
     private static final String REASON = "the app : ";
 
     private final Path directory;
@@ -130,6 +133,49 @@ public final class PayaraMicro implements AutoCloseable {
             }
         }
         tail.read(progress);
+    }
+
+    /**
+     * Deploys an application on the running server, and waits for it. Needs {@link PayaraMicroBuilder#autodeploy()}.
+     *
+     * @param war an archive, whose name becomes the context root
+     * @throws IOException if it cannot be copied
+     */
+    public void deploy(Path war) throws IOException {
+        await(() -> Files.readString(log(), StandardCharsets.ISO_8859_1).contains(" ready in "), "start");
+        Path copy = Files.copy(war, directory.resolve("deploying.tmp"));
+        Files.move(copy, Directories.createParent(autodeployed(war, "")));
+        await(() -> Files.exists(autodeployed(war, "_deployed")), "deploy " + war);
+    }
+
+    /**
+     * Removes an application that {@link #deploy(Path)} has added, and waits until it has stopped.
+     *
+     * @param war the same archive
+     * @throws IOException if its copy cannot be deleted
+     */
+    public void undeploy(Path war) throws IOException {
+        Files.delete(autodeployed(war, ""));
+        await(() -> Files.exists(autodeployed(war, "_undeployed")), "undeploy " + war);
+    }
+
+    private Path autodeployed(Path war, String suffix) {
+        return directory.resolve("root/autodeploy").resolve(war.getFileName() + suffix);
+    }
+
+    private void await(Condition done, String action) throws IOException {
+        long deadline = System.nanoTime() + DEPLOYMENT_TIMEOUT.toNanos();
+        while (!done.holds()) {
+            tail.read(this::refuseFailure);
+            if (!process.isAlive() || System.nanoTime() - deadline > 0) {
+                throw failure("did not " + action);
+            }
+            pause();
+        }
+    }
+
+    private interface Condition {
+        boolean holds() throws IOException;
     }
 
     /** Stops the server in good order. */

@@ -79,6 +79,16 @@ public final class PayaraMicroBuilder {
     }
 
     /**
+     * Enables {@link PayaraMicro#deploy(Path)} and {@link PayaraMicro#undeploy(Path)}.
+     *
+     * @return this
+     */
+    public PayaraMicroBuilder autodeploy() {
+        resources.append("set configs.config.server-config.admin-service.das-config.autodeploy-enabled=true\n");
+        return this;
+    }
+
+    /**
      * Adds a jar to the server's own class path.
      *
      * @param jar such as a JDBC driver

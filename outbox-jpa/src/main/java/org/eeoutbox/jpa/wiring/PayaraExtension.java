@@ -1,0 +1,62 @@
+package org.eeoutbox.jpa.wiring;
+
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeShutdown;
+import jakarta.enterprise.inject.spi.Extension;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets Payara unload the application. A container service; not for use by applications.
+ *
+ * <p>Payara's transaction manager lists each component that takes a connection, until the component is destroyed. The
+ * component that runs {@code Startup} observers, where the outbox checks its tables, is the application's bean manager.
+ * Payara never reports that one as destroyed, so its entry would keep the class loader. No standard API removes it.
+ */
+@NullMarked
+public class PayaraExtension implements Extension {
+
+    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+
+    private static final String SERVICES = "org.glassfish.internal.api.Globals";
+    private static final String INVOCATIONS = "org.glassfish.api.invocation.InvocationManager";
+    private static final String TRANSACTIONS = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
+
+    private volatile @Nullable Object component;
+
+    /** For the container. */
+    public PayaraExtension() {}
+
+    void findComponent(@Observes AfterBeanDiscovery event) {
+        try {
+            Class<?> invocations = Class.forName(INVOCATIONS);
+            Object invocation = invocations.getMethod("getCurrentInvocation").invoke(service(invocations));
+            if (invocation != null
+                    && invocation.getClass().getMethod("getInstance").invoke(invocation) instanceof BeanManager beans) {
+                component = beans;
+            }
+        } catch (ReflectiveOperationException | LinkageError e) {
+            LOG.log(System.Logger.Level.TRACE, "The server is not Payara.", e);
+        }
+    }
+
+    /** Not right after the start: this also closes connections that the application's own observers have kept. */
+    void releaseComponent(@Observes BeforeShutdown event) {
+        Object started = component;
+        if (started == null) {
+            return;
+        }
+        try {
+            Class<?> transactions = Class.forName(TRANSACTIONS);
+            transactions.getMethod("componentDestroyed", Object.class).invoke(service(transactions), started);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            LOG.log(System.Logger.Level.DEBUG, "Payara may keep the class loader of the application.", e);
+        }
+    }
+
+    private static @Nullable Object service(Class<?> contract) throws ReflectiveOperationException {
+        return Class.forName(SERVICES).getMethod("get", Class.class).invoke(null, contract);
+    }
+}
