@@ -46,7 +46,8 @@ class RedeployIT {
         server.deploy(war);
         ShopClient shop = new ShopClient(server.uri().resolve(name + "/api/"));
         shop.post("orders", "application/x-www-form-urlencoded", "total=19.99");
-        await().atMost(ShopClient.TIMEOUT).until(() -> shop.get("orders/invoices").contains("19.99"));
+        await().atMost(ShopClient.TIMEOUT)
+                .until(() -> shop.get("orders/invoices").contains("19.99"));
         return war;
     }
 
