@@ -60,6 +60,26 @@
         <configuration>
           <failOnMissingWebXml>false</failOnMissingWebXml>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-war</id>
+            <configuration>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**</packagingExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- for bin/bench consumers; without a connector, the default channel is local -->
+            <id>consumers</id>
+            <phase>package</phase>
+            <goals>
+              <goal>war</goal>
+            </goals>
+            <configuration>
+              <classifier>consumers</classifier>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -195,6 +195,10 @@ final class Lab implements AutoCloseable {
         return server;
     }
 
+    KafkaBroker kafka() {
+        return broker;
+    }
+
     /** The process of the broker. */
     long broker() {
         return broker.pid();

@@ -44,7 +44,7 @@ final class Memory {
     }
 
     /** Collects and counts in one pause. Between two commands, a drain would refill the young generation. */
-    private static double busyHeap(long pid) throws IOException {
+    static double busyHeap(long pid) throws IOException {
         return number(LIVE_BYTES, jcmd(pid, "GC.class_histogram")) / 1024;
     }
 

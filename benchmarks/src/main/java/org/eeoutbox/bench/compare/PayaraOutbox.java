@@ -170,10 +170,16 @@ final class PayaraOutbox implements Writing {
     }
 
     static String insert(Work work) {
+        return insert(work, 0);
+    }
+
+    /** Each aggregate's sequence continues after {@code lastSequence}. */
+    static String insert(Work work, int lastSequence) {
         return "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) SELECT 'outbox', i % " + work.aggregates() + " % "
                 + SHARDS + ", " + ID + ", 'order', 'order-' || i % " + work.aggregates()
-                + ", 'order.placed', 1, i / " + work.aggregates() + " + 1, 'application/json', convert_to("
+                + ", 'order.placed', 1, i / " + work.aggregates() + " + " + (lastSequence + 1)
+                + ", 'application/json', convert_to("
                 + work.payload() + ", 'UTF8'), now() FROM generate_series(0, " + (work.events() - 1) + ") i";
     }
 

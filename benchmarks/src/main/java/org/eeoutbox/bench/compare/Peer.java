@@ -35,7 +35,13 @@ final class Peer implements Writing {
                     "org.eeoutbox.bench.modulith.ModulithMain",
                     100,
                     "Spring Modulith 2.0.3 on Spring Boot 4.0.10, JDBC registry, events-kafka, Boot's 8 threads;"
-                            + " keeps no order; a backlog leaves as after a restart"));
+                            + " keeps no order; a backlog leaves as after a restart"),
+            "modulith-listener",
+            new Setup(
+                    "modulith",
+                    "org.eeoutbox.bench.modulith.ModulithMain",
+                    1,
+                    "Spring Modulith with an @ApplicationModuleListener instead of Kafka"));
 
     private static final long BOOT_MILLIS = 120_000;
 

@@ -54,6 +54,14 @@ class CommandLineTest {
         assertThat(refusal("scale", "--broker", "jms")).contains("an option of brokers");
     }
 
+    @Test
+    void rejectsOptionsThatConsumersDoesNotHave() throws Exception {
+        assertThat(refusal("consumers", "--tables", "drain")).contains("local,kafka,heap", "'drain'");
+        assertThat(refusal("consumers", "--millis", "5")).contains("an option of capture");
+        assertThat(refusal("scale", "--tables", "local")).contains("an option of consumers");
+        assertThat(refusal("scale", "--jvm", "-Xmx1g")).contains("an option of capture and consumers");
+    }
+
     private static String refusal(String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("../bin/bench"), Arrays.stream(arguments))
                 .toList());

@@ -2,6 +2,8 @@ package org.eeoutbox.bench.modulith;
 
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import org.eeoutbox.bench.kit.Orders;
 import org.eeoutbox.bench.kit.Pacer;
 import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.bench.peers.Peer;
@@ -18,10 +20,29 @@ final class Modulith implements Peer {
     private final ApplicationContext context;
     private final JdbcTemplate database;
     private final TransactionTemplate transactions;
+    private final Object sample;
+    private final IntFunction<String> serializedEvent;
     private Thread resubmission;
 
-    Modulith(ApplicationContext context) {
+    /** Events go to Kafka. */
+    static Modulith externalizing(ApplicationContext context) {
+        return new Modulith(
+                context,
+                new Placed("@aggregate", "@payload"),
+                aggregates -> "replace(replace(serialized_event, '@aggregate', 'order-' || i % " + aggregates
+                        + "), '@payload', " + Payloads.escapedSql(aggregates) + ")");
+    }
+
+    /** Events go to {@link Billing}. */
+    static Modulith listening(ApplicationContext context) {
+        return new Modulith(context, new Billing.OrderPlaced(0, Orders.sample(0), "sample"), Payloads::sql);
+    }
+
+    /** The function gives SQL for the i-th event of a backlog with so many aggregates, from the sample's row. */
+    private Modulith(ApplicationContext context, Object sample, IntFunction<String> serializedEvent) {
         this.context = context;
+        this.sample = sample;
+        this.serializedEvent = serializedEvent;
         database = context.getBean(JdbcTemplate.class);
         transactions = context.getBean(TransactionTemplate.class);
     }
@@ -30,7 +51,7 @@ final class Modulith implements Peer {
     @Override
     public void lay(int events, int aggregates) {
         database.execute("TRUNCATE event_publication");
-        transactions.executeWithoutResult(status -> context.publishEvent(new Placed("@aggregate", "@payload")));
+        transactions.executeWithoutResult(status -> context.publishEvent(sample));
         while (database.queryForObject(
                         "SELECT count(*) FROM event_publication WHERE status = 'COMPLETED'", Integer.class)
                 == 0) {
@@ -38,9 +59,8 @@ final class Modulith implements Peer {
         }
         database.execute("INSERT INTO event_publication (id, listener_id, event_type, serialized_event,"
                 + " publication_date, status, completion_attempts, last_resubmission_date)"
-                + " SELECT gen_random_uuid(), listener_id, event_type, replace(replace(serialized_event,"
-                + " '@aggregate', 'order-' || i % " + aggregates + "), '@payload', " + Payloads.escapedSql(aggregates)
-                + "), now(), 'PUBLISHED', 1, now()"
+                + " SELECT gen_random_uuid(), listener_id, event_type, " + serializedEvent.apply(aggregates)
+                + ", now(), 'PUBLISHED', 1, now()"
                 + " FROM event_publication, generate_series(0, " + (events - 1) + ") i");
         database.execute("DELETE FROM event_publication WHERE status = 'COMPLETED'");
     }

@@ -8,11 +8,12 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.modulith.events.EventExternalizationConfiguration;
 import org.springframework.modulith.events.RoutingTarget;
 
-/** A Spring Boot application that publishes its events to Kafka. */
+/** A Spring Boot application that publishes its events to Kafka, or to a listener. */
 @SpringBootApplication(proxyBeanMethods = false)
 public class ModulithMain {
 
@@ -24,24 +25,26 @@ public class ModulithMain {
      */
     public static void main(String[] args) throws IOException {
         Target target = Target.of(args);
-        PeerMain.serve(
-                new Modulith(new SpringApplicationBuilder(ModulithMain.class)
-                        .web(WebApplicationType.NONE)
-                        .properties(Map.of(
-                                "bench.topic", target.topic(),
-                                "spring.datasource.url", target.url(),
-                                "spring.datasource.username", Target.USER,
-                                // Eight threads write, and as many send.
-                                "spring.datasource.hikari.maximum-pool-size", "18",
-                                "spring.kafka.bootstrap-servers", target.brokers(),
-                                "spring.kafka.producer.batch-size", "131072",
-                                "spring.kafka.producer.properties.linger.ms", "0",
-                                "spring.modulith.events.jdbc.schema-initialization.enabled", "true",
-                                // The content is sent as it is, like everybody else's.
-                                "spring.modulith.events.kafka.enable-json", "false",
-                                "logging.level.root", "warn"))
-                        .run()),
-                args);
+        boolean listening = args[0].equals(Billing.PROFILE);
+        ApplicationContext context = new SpringApplicationBuilder(ModulithMain.class)
+                .profiles(args[0])
+                .web(WebApplicationType.NONE)
+                .properties(Map.of(
+                        "bench.topic", target.topic(),
+                        "spring.datasource.url", target.url(),
+                        "spring.datasource.username", Target.USER,
+                        // Eight threads write, and as many send.
+                        "spring.datasource.hikari.maximum-pool-size", "18",
+                        "spring.kafka.bootstrap-servers", target.brokers(),
+                        "spring.kafka.producer.batch-size", "131072",
+                        "spring.kafka.producer.properties.linger.ms", "0",
+                        "spring.modulith.events.jdbc.schema-initialization.enabled", "true",
+                        // The content is sent as it is, like everybody else's.
+                        "spring.modulith.events.kafka.enable-json", "false",
+                        "logging.level.root", "warn"))
+                .properties("spring.modulith.events.externalization.enabled=" + !listening)
+                .run();
+        PeerMain.serve(listening ? Modulith.listening(context) : Modulith.externalizing(context), args);
     }
 
     @Bean
