@@ -43,7 +43,7 @@ final class RandomRun {
 
     private static final ShardId SHARD = new ShardId("orders", OutboxTables.SHARD);
     private static final Intent WHY = Intent.because("test");
-    private static final List<Integer> CLAIM_SIZES = List.of(2, 4, 4, 20, 100);
+    private static final List<Integer> CLAIM_SIZES = List.of(2, 4, 4, 10, 10, 40);
     private static final List<Optional<Duration>> RETRIES = List.of(Optional.of(Duration.ofHours(1)), Optional.empty());
     private static final long FLOOR = 1_000_000_000_000_000L;
     private static final long SECOND = 1_000_000;
@@ -98,7 +98,7 @@ final class RandomRun {
         // A relay searches behind busy aggregates after it has seen 1,000 events.
         claim(relays.get(0), 1_000, 0);
         for (int step = 0; step < steps; step++) {
-            Relay relay = relays.get(random.nextInt(4) == 0 ? 1 : 0);
+            Relay relay = relays.get(random.nextInt(6) == 0 ? 1 : 0);
             int action = random.nextInt(100);
             if (action < 60) {
                 claim(relay, pick(CLAIM_SIZES), 0.15);
@@ -133,9 +133,13 @@ final class RandomRun {
 
     /** {@code trouble} is the probability of each mishap, per aggregate. */
     private void claim(Relay relay, int rows, double trouble) {
-        Claim claim = relay.store()
-                .claim(SHARD, new Limits(rows, 8 << 20, Duration.ofMinutes(10)))
-                .orElseThrow();
+        Limits limits = new Limits(rows, 8 << 20, Duration.ofMinutes(10));
+        try (Claim claim = relay.store().claim(SHARD, limits).orElseThrow()) {
+            claim.settle(publish(relay, claim, trouble));
+        }
+    }
+
+    private Outcome publish(Relay relay, Claim claim, double trouble) {
         Map<String, List<Claimed>> chains = new LinkedHashMap<>();
         for (Claimed each : claim.events()) {
             chains.computeIfAbsent(each.event().message().aggregateId(), id -> new ArrayList<>())
@@ -154,7 +158,7 @@ final class RandomRun {
                 relay.outstanding().put(id, answers);
             }
         });
-        claim.settle(new Outcome(acked, failed));
+        return new Outcome(acked, failed);
     }
 
     private Answers send(List<Claimed> chain, double risk) {
