@@ -43,7 +43,7 @@ import org.h2.jdbcx.JdbcDataSource;
 /** Has the released code put events into every state. An aggregate's id says what becomes of its events. */
 public final class Recorder {
 
-    private static final int SHARDS = 8;
+    static final int SHARDS = 8;
     private static final String TEXT = "é 漢 🎉";
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Limits LIMITS = new Limits(100, 1_000_000, Duration.ofMinutes(1));
@@ -54,6 +54,7 @@ public final class Recorder {
     private final Protection protection = new Protection(new JsonbPayloadSerializer(), AesGcmProtector.of(CONFIG));
     private final List<String> captured = new ArrayList<>();
     private final DataSource database;
+    private final Connection connection;
     private final TransactionSql sql;
     private final Schema schema;
     private final OutboxStore store;
@@ -66,6 +67,7 @@ public final class Recorder {
 
     private Recorder(DataSource database, Connection connection) {
         this.database = database;
+        this.connection = connection;
         this.sql = new TransactionSql.ByConnection(connection);
         this.schema = new Schema(database, Schema.Mode.CREATE, TableNames.DEFAULT);
         this.store = new JdbcOutboxStore(database, schema, SHARDS, true);
@@ -82,11 +84,12 @@ public final class Recorder {
         try (MariaDbServer mariaDb = MariaDbServer.start()) {
             record("mariadb", mariaDb.dataSource(), directory);
         }
+        Release.recordMoreDatabases(directory);
         // The MariaDB server stops in a shutdown hook, and its threads would keep the JVM alive.
         System.exit(0);
     }
 
-    private static void record(String name, DataSource database, Path directory) throws Exception {
+    static void record(String name, DataSource database, Path directory) throws Exception {
         try (Connection connection = database.getConnection()) {
             Recorder recorder = new Recorder(database, connection);
             recorder.run();
@@ -106,7 +109,8 @@ public final class Recorder {
                 EventCriteria.in(EventState.PUBLISHED).aggregateId("replay").between(Instant.EPOCH, Instant.now()),
                 Intent.because(TEXT),
                 progress -> {});
-        InboxRecorder.receive(sql, schema);
+        InboxRecorder.receive(connection, schema);
+        Release.storeMore(this, database, schema);
     }
 
     /** On PostgreSQL, both in the default partition and in an hourly one, which begins five seconds after it is made. */
@@ -157,7 +161,7 @@ public final class Recorder {
         return EventType.of(event.getClass(), CONFIG).message(event, protection.serializerOf(event));
     }
 
-    private static OutboxMessage.Builder raw(String id) {
+    static OutboxMessage.Builder raw(String id) {
         return OutboxMessage.about("order", id)
                 .type("order.geändert")
                 .channel("orders")
@@ -167,7 +171,7 @@ public final class Recorder {
     }
 
     /** Writes the messages, and returns the shard of the first. */
-    private ShardId capture(OutboxMessage... messages) {
+    ShardId capture(OutboxMessage... messages) {
         List<PendingEvent> events = new ArrayList<>();
         for (OutboxMessage message : messages) {
             PendingEvent event = PendingEvent.of(message, message.channel().orElseThrow(), SHARDS, TraceContext.NONE);
@@ -188,6 +192,12 @@ public final class Recorder {
         }
         new EventWriter(sql, schema).write(events);
         return events.get(0).shard();
+    }
+
+    /** Writes a message that is not expected to come out again. */
+    void captureUnlisted(OutboxMessage message) {
+        capture(message);
+        captured.remove(captured.size() - 1);
     }
 
     private void ack(ShardId shard) {

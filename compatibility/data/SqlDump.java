@@ -38,7 +38,10 @@ final class SqlDump {
             for (String table : TABLES) {
                 dump.rows("outbox_" + table);
             }
-            dump.position();
+            // MySQL has no sequence: AUTO_INCREMENT continues above the rows that were inserted.
+            if (!database.equals("mysql")) {
+                dump.position();
+            }
             return dump.lines;
         }
     }
@@ -70,11 +73,11 @@ final class SqlDump {
         if (value == null || value instanceof Number || value instanceof Boolean) {
             return String.valueOf(value).toUpperCase(Locale.ROOT);
         }
-        if (row.getMetaData().getColumnName(column).equalsIgnoreCase("payload")) {
+        if (value instanceof byte[] || row.getMetaData().getColumnName(column).equalsIgnoreCase("payload")) {
             return (database.equals("postgresql") ? "'\\x" : "X'") + HexFormat.of().formatHex(row.getBytes(column)) + "'";
         }
         String text = row.getString(column).replace("'", "''");
-        return "'" + (database.equals("mariadb") ? text.replace("\\", "\\\\") : text) + "'";
+        return "'" + (List.of("mariadb", "mysql").contains(database) ? text.replace("\\", "\\\\") : text) + "'";
     }
 
     private void position() throws SQLException {

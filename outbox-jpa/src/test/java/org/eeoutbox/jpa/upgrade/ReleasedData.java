@@ -24,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -31,7 +32,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 
 /**
- * What the first release stored in one database; see compatibility/data. All dates are moved so that it was written three
+ * What a release stored in one database; see compatibility/data. All dates are moved so that it was written three
  * calendar days ago, whenever the tests run.
  */
 final class ReleasedData {
@@ -39,17 +40,35 @@ final class ReleasedData {
     /** A date by itself, or in the name of a partition. */
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|(?<=outbox_published_p)\\d{8}");
 
+    /** A sequence floor is stored as a time, and must keep matching the sequences. */
+    private static final String FLOOR = "INSERT INTO outbox_schema VALUES (-";
+
+    private static final Pattern RESTART = Pattern.compile("Every aggregate continues at sequence (\\d+)");
+
+    private final OptionalLong restartedAt;
     private final String script;
     private final Map<UUID, JsonObject> captured = new HashMap<>();
 
-    ReleasedData(String database) throws IOException {
-        String path = "/released/b4be424/" + database;
+    ReleasedData(Release release, String database) throws IOException {
+        String path = "/released/" + release.commit + "/" + database;
         String dump = resource(path + ".sql");
         LocalDate recorded = LocalDate.parse(
                 DATE.matcher(dump).results().findFirst().orElseThrow().group());
         long days =
                 ChronoUnit.DAYS.between(recorded, LocalDate.now(ZoneOffset.UTC).minusDays(3));
-        script = ddl(database + "/v1.sql") + ddl(database + "/v2.sql") + shift(dump, days);
+        StringBuilder statements = new StringBuilder();
+        for (int version = 1; version <= release.schemaVersion; version++) {
+            statements.append(ddl(database + "/v" + version + ".sql"));
+        }
+        dump.lines()
+                .forEach(line -> statements
+                        .append(line.startsWith(FLOOR) ? line : shift(line, days))
+                        .append('\n'));
+        script = statements.toString();
+        restartedAt = RESTART.matcher(dump)
+                .results()
+                .mapToLong(match -> Long.parseLong(match.group(1)))
+                .findFirst();
         for (String line : shift(resource(path + ".jsonl"), days).lines().toList()) {
             try (JsonReader reader = Json.createReader(new StringReader(line))) {
                 JsonObject event = reader.readObject();
@@ -65,6 +84,11 @@ final class ReleasedData {
                 statement.execute(sql);
             }
         }
+    }
+
+    /** The next sequence of every aggregate, if the release has restarted them. */
+    OptionalLong restartedAt() {
+        return restartedAt;
     }
 
     Set<UUID> eventIds() {

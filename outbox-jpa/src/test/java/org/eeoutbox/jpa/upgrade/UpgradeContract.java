@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.lang.annotation.RetentionPolicy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -27,6 +29,7 @@ import org.eeoutbox.jpa.inbox.DirectInbox;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -40,15 +43,17 @@ import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.PublishedArchive;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Today's code carries on with the tables and rows of the first release. An aggregate's id says what state it was in. */
+/** Today's code carries on with the tables and rows of each release. An aggregate's id says what state it was in. */
 abstract class UpgradeContract {
 
     private static final int SHARDS = 8;
     private static final String TEXT = "é 漢 🎉";
     private static final Set<String> CHANNELS = Set.of("orders", "paused");
+    private static final Set<String> FLOORS = Set.of("floors");
     private static final Intent INTENT = Intent.because("upgrade");
     private static final OutboxStore.Limits LIMITS = new OutboxStore.Limits(100, 1_000_000, Duration.ofMinutes(1));
     private static final List<String> EXPIRING = List.of("published", "audit", "inbox", "inbox_sequence");
@@ -69,13 +74,28 @@ abstract class UpgradeContract {
 
     abstract DataSource emptyDatabase() throws SQLException;
 
-    @BeforeEach
-    void restoreAndValidate() throws Exception {
+    /** The data of a release, on its own schema version or migrated to the latest. */
+    record Upgrade(Release release, boolean migrated) {}
+
+    @java.lang.annotation.Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @MethodSource("upgrades")
+    @interface OnEachUpgrade {}
+
+    static Stream<Upgrade> upgrades() {
+        return Stream.of(Release.values())
+                .flatMap(release -> Stream.of(new Upgrade(release, false), new Upgrade(release, true)));
+    }
+
+    private void restore(Upgrade upgrade) throws Exception {
         database = emptyDatabase();
         connection = database.getConnection();
-        released = new ReleasedData(product);
+        released = new ReleasedData(upgrade.release(), product);
         released.restore(connection);
-        open(Schema.Mode.VALIDATE);
+        open(upgrade.migrated() ? Schema.Mode.CREATE : Schema.Mode.VALIDATE);
+        Scripts scripts = new Scripts(schema.dialect(), TableNames.DEFAULT);
+        assertThat(scripts.installed(connection))
+                .isEqualTo(upgrade.migrated() ? scripts.latest() : upgrade.release().schemaVersion);
     }
 
     @AfterEach
@@ -83,8 +103,9 @@ abstract class UpgradeContract {
         connection.close();
     }
 
-    @Test
-    void operatorsFindEveryEventInItsState() {
+    @OnEachUpgrade
+    void operatorsFindEveryEventInItsState(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         assertThat(counts(EXPIRING)).doesNotContainValue(0L);
         assertThat(counts(LASTING)).doesNotContainValue(0L);
         assertThat(Arrays.stream(EventState.values())
@@ -107,19 +128,56 @@ abstract class UpgradeContract {
                 .containsOnly(new EventInfo.Failure(1, "Rejected", TEXT));
     }
 
-    @Test
-    void pendingAndDueEventsArePublishedUnchangedAndInOrder() {
+    @OnEachUpgrade
+    void pendingAndDueEventsArePublishedUnchangedAndInOrder(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         assertBacklogIsPublished();
         assertThat(find(EventState.WAITING))
                 .map(event -> event.aggregate().id())
                 .containsExactlyInAnyOrder("held", "held", "later");
         operations.resume("paused", INTENT);
         assertReleased(publish(), "paused 1 after 0");
+        if (released.restartedAt().isPresent()) {
+            assertReleased(
+                    publish(FLOORS),
+                    "restarted 1 after 0",
+                    "restarted " + released.restartedAt().getAsLong() + " after 0",
+                    "started 1000000000000001 after 0");
+        }
         assertThat(find(EventState.PENDING)).isEmpty();
     }
 
-    @Test
-    void aNodeThatMigratesTheSchemaKeepsTheData() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(boolean migrated) throws Exception {
+        restore(new Upgrade(Release.SECOND, migrated));
+        publish(FLOORS);
+        Duration week = Duration.ofDays(7);
+        RetentionPeriods periods = new RetentionPeriods(week, week, week, Optional.of(Duration.ofDays(1)));
+        new Retention(database, schema, periods, List.of(), System::nanoTime).run();
+        assertThat(count("aggregate"))
+                .as("restarted and started, which were not marked as idle")
+                .isEqualTo(2);
+
+        for (String id : List.of("gone", "restarted", "started")) {
+            OutboxMessage message = OutboxMessage.about("order", id)
+                    .type("new")
+                    .channel("floors")
+                    .build();
+            DirectCapture.append(connection, schema, SHARDS, message);
+        }
+        long first = released.restartedAt().orElseThrow();
+        assertThat(byAggregate(publish(FLOORS)))
+                .containsExactly(
+                        // The pass has raised the floor for new counters by a second, above the highest one.
+                        "gone " + (first + 1_000_000) + " after 0",
+                        "restarted " + (first + 1) + " after " + first,
+                        "started " + first + " after 0");
+    }
+
+    @OnEachUpgrade
+    void aNodeThatMigratesTheSchemaKeepsTheData(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         open(Schema.Mode.CREATE);
         assertBacklogIsPublished();
         assertThat(operations.restartSequences(INTENT).done()).isTrue();
@@ -134,8 +192,9 @@ abstract class UpgradeContract {
         assertThat(byAggregate(publish())).singleElement().asString().matches("history \\d{16} after 0");
     }
 
-    @Test
-    void encryptedPayloadsAreReadableAfterAKeyRotation() {
+    @OnEachUpgrade
+    void encryptedPayloadsAreReadableAfterAKeyRotation(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         AesGcmProtector protector = AesGcmProtector.of(new SmallRyeConfigBuilder()
                         .withDefaultValue(
                                 AesGcmProtector.KEYS_KEY, "k2:Dw4NDAsKCQgHBgUEAwIBAA==,k1:AAECAwQFBgcICQoLDA0ODw==")
@@ -153,8 +212,9 @@ abstract class UpgradeContract {
                                 .isEqualTo("{\"id\":\"" + message.aggregateId() + "\",\"secret\":\"" + TEXT + "\"}"));
     }
 
-    @Test
-    void newEventsFollowTheStoredOnesInTheirSequenceAndShard() {
+    @OnEachUpgrade
+    void newEventsFollowTheStoredOnesInTheirSequenceAndShard(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         for (String id : List.of("pending", "retry", "history", "held", TEXT)) {
             DirectCapture.append(
                     connection,
@@ -167,10 +227,10 @@ abstract class UpgradeContract {
         }
         List<OutboxEvent> published = publish();
         assertThat(byAggregate(published))
-                .containsSequence("pending 5 after 4", "pending 6 after 5")
-                .containsSequence("retry 3 after 2", "retry 4 after 3")
-                .containsSequence(TEXT + " 1 after 0", TEXT + " 2 after 1")
-                .contains("history 4 after 3")
+                .containsSequence("pending 5 after 4", next("pending", 5))
+                .containsSequence("retry 3 after 2", next("retry", 3))
+                .containsSequence(TEXT + " 1 after 0", next(TEXT, 1))
+                .contains(next("history", 3))
                 .noneMatch(event -> event.startsWith("held"));
         assertThat(published.stream()
                         .collect(Collectors.groupingBy(
@@ -179,23 +239,26 @@ abstract class UpgradeContract {
                 .allSatisfy((id, shards) -> assertThat(shards).as(id).hasSize(1));
     }
 
-    @Test
-    void quarantinedEventsAreRepublishedAndUnblockTheirSuccessors() {
+    @OnEachUpgrade
+    void quarantinedEventsAreRepublishedAndUnblockTheirSuccessors(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         publish();
         republishQuarantine();
         assertReleased(publish(), "held 1 after 0", "held 2 after 1", "held 3 after 2", "skipped 2 after 1");
         assertThat(counts(List.of("quarantine", "blocked")).values()).containsOnly(0L);
     }
 
-    @Test
-    void historyIsReplayed() {
+    @OnEachUpgrade
+    void historyIsReplayed(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         publish();
         replay("history");
         assertReleased(publish(), "history 1 after 0", "history 2 after 1", "history 3 after 2");
     }
 
-    @Test
-    void storedInboxKeysStillDeduplicate() {
+    @OnEachUpgrade
+    void storedInboxKeysStillDeduplicate(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         assertThat(receive(own("/shop", 7))).isEqualTo("REPEAT");
         assertThat(List.of(
                         own("/renamed", 7),
@@ -206,16 +269,23 @@ abstract class UpgradeContract {
                 .map(this::receive)
                 .containsOnly("UNORDERED_DUPLICATE");
         assertThat(receive(foreign("43"))).isEqualTo("IN_ORDER");
+
+        // The first release stored a UUID without its source.
+        Map<String, String> elsewhere = Map.of("source", "/refunds", "id", "3f2b8c1e-5d4a-4b6f-9a7c-0e1d2c3b4a59");
+        assertThat(receive(ReceivedEvent.ofCloudEvent(elsewhere::get).orElseThrow()))
+                .isEqualTo(upgrade.release() == Release.FIRST ? "UNORDERED_DUPLICATE" : "IN_ORDER");
     }
 
-    @Test
-    void theInboxContinuesFromItsStoredSequence() {
+    @OnEachUpgrade
+    void theInboxContinuesFromItsStoredSequence(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         assertThat(receive(own("/shop", 6))).isEqualTo("INVERSION");
         assertThat(receive(own("/shop", 8))).isEqualTo("IN_ORDER");
     }
 
-    @Test
-    void retentionArchivesAndRemovesOnlyWhatHasExpired() {
+    @OnEachUpgrade
+    void retentionArchivesAndRemovesOnlyWhatHasExpired(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         Map<String, Long> expiring = counts(EXPIRING);
         Map<String, Long> lasting = counts(LASTING);
         assertThat(retain(Duration.ofDays(7))).isEmpty();
@@ -241,6 +311,13 @@ abstract class UpgradeContract {
         store = new JdbcOutboxStore(database, schema, SHARDS, true);
         store.open(CHANNELS);
         operations = new OperationsDatabase(database, schema).as("operator");
+    }
+
+    /** The first new event of an aggregate. */
+    private String next(String id, long last) {
+        return released.restartedAt().isPresent()
+                ? id + " " + released.restartedAt().getAsLong() + " after 0"
+                : id + " " + (last + 1) + " after " + last;
     }
 
     private void assertBacklogIsPublished() {
@@ -282,12 +359,17 @@ abstract class UpgradeContract {
                         + event.previousSequence().orElseThrow();
     }
 
-    /** Claims and acks, as a relay does, until no shard has work. */
     private List<OutboxEvent> publish() {
+        return publish(CHANNELS);
+    }
+
+    /** Claims and acks, as a relay does, until no shard has work. */
+    private List<OutboxEvent> publish(Set<String> channels) {
+        store.open(channels);
         List<OutboxEvent> published = new ArrayList<>();
-        for (int round = 0; !store.pending(CHANNELS).isEmpty(); round++) {
+        for (int round = 0; !store.pending(channels).isEmpty(); round++) {
             assertThat(round).as("rounds of claims").isLessThan(20);
-            for (ShardId shard : store.pending(CHANNELS)) {
+            for (ShardId shard : store.pending(channels)) {
                 try (OutboxStore.Claim claim = store.claim(shard, LIMITS).orElseThrow()) {
                     for (OutboxStore.Claimed claimed : claim.events()) {
                         assertThat(claimed.fault()).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples as the first release compiled and configured them, with today's jars. */
+/** The examples as each release compiled and configured them, with today's jars. */
 class ReleasedWarIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -41,8 +41,24 @@ class ReleasedWarIT {
         }
     }
 
+    @Test
+    void theQuickstartDeliversToItsTypedConsumer() throws Exception {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b8c7fb19/shop.war"), directory)
+                .withLibrariesOf(GettingStarted.WAR, jar -> true);
+        try (PayaraMicro server = PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve("shop"))
+                .deploy(war.path(), "/shop")
+                .start()) {
+            ShopClient shop = ShopClient.of(server);
+            shop.post("orders", "application/x-www-form-urlencoded", "total=19.99");
+            await().atMost(ShopClient.TIMEOUT)
+                    .untilAsserted(() -> assertThat(shop.get("orders/invoices")).containsOnlyOnce("19.99"));
+        }
+    }
+
     private PayaraMicro start(String name, Postgres postgres, KafkaBroker kafka) throws IOException {
-        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + name + ".war"), directory)
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b4be424/" + name + ".war"), directory)
                 // Their poms know no starter, and so get nothing that only the starter adds.
                 .withLibrariesOf(
                         GettingStarted.WAR, jar -> !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));

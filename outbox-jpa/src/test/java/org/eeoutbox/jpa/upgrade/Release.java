@@ -1,0 +1,15 @@
+package org.eeoutbox.jpa.upgrade;
+
+/** The releases whose data is recorded; see compatibility/data. */
+enum Release {
+    FIRST("b4be424", 2),
+    SECOND("b8c7fb19", 3);
+
+    final String commit;
+    final int schemaVersion;
+
+    Release(String commit, int schemaVersion) {
+        this.commit = commit;
+        this.schemaVersion = schemaVersion;
+    }
+}
