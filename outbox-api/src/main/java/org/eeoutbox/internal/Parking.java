@@ -1,6 +1,7 @@
 package org.eeoutbox.internal;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.operations.AggregateKey;
@@ -39,6 +40,14 @@ public interface Parking {
      * @return whether it has an ordered event that is pending, waiting, or quarantined and not skipped
      */
     boolean holds(AggregateKey aggregate);
+
+    /**
+     * Reads the headers of an aggregate's first unpublished event.
+     *
+     * @param aggregate with the consumer's channel
+     * @return empty if there is no such event
+     */
+    Map<String, String> firstHeaders(AggregateKey aggregate);
 
     /**
      * Commits an event behind its aggregate's earlier ones, unless it is parked already.

@@ -55,7 +55,7 @@ public enum ConsumerLog {
     NO_THREADS(
             335,
             Level.ERROR,
-            "Channel '%s' delivers nothing, since slow calls occupy all %s of its threads. Set '%s'."),
+            "Channel '%s' delivers nothing, since slow calls occupy all %s of its threads. Set '%s', and give the consumers' clients timeouts of their own."),
     DERIVED_GROUP(
             336,
             Level.WARNING,

@@ -159,6 +159,9 @@ public final class ConsumerRoutes {
                     "'retry', 'nack' or 'skip' with '" + RelayMode.KEY
                             + "=external', whose reader would publish the parked events");
         }
+        if (read.parks()) {
+            RouteChecks.requireDistinctNames(discovery.methodsOf(channel));
+        }
         return read;
     }
 

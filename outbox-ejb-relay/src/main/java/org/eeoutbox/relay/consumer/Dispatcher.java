@@ -139,6 +139,14 @@ public final class Dispatcher {
         return failures.stream().findFirst();
     }
 
+    /** The first of a consumer's methods that takes an event. Throws if it selects by a type that the event lacks. */
+    public Optional<String> methodFor(String channel, String consumer, EventMetadata event) {
+        return requireNonNull(of(channel).byName().get(consumer)).stream()
+                .filter(each -> each.selector().select(event).isPresent())
+                .map(each -> each.consumer().name())
+                .findFirst();
+    }
+
     private void checkUnknownType(Consumers all, String consumer, EventMetadata event) {
         if (all.methods().anyMatch(each -> each.selector().select(event).isPresent())) {
             return;

@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.consumer;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +57,21 @@ final class RouteChecks {
                     "would receive nothing: " + method.payloadType().getTypeName() + " is published to '"
                             + String.join("', '", channels) + "'. Write @Incoming(\"" + channels.first()
                             + "\"), or change the event's channel. For messages from Outbox.append, put @ConsumedEvent on the parameter");
+        }
+    }
+
+    /** Throws if two consumers without the inbox would share their parked events by accident. */
+    static void requireDistinctNames(List<ConsumerMethod> methods) {
+        Map<String, ConsumerMethod> first = new HashMap<>();
+        for (ConsumerMethod method : methods) {
+            ConsumerMethod other = first.putIfAbsent(method.consumerName(), method);
+            if (other != null
+                    && other.beanClass() != method.beanClass()
+                    && (method.idempotentName().isEmpty()
+                            || other.idempotentName().isEmpty())) {
+                throw method.problem("would share the parked events of '" + method.consumerName() + "' with "
+                        + other.name() + ". Rename one class, or give it an @Idempotent name");
+            }
         }
     }
 

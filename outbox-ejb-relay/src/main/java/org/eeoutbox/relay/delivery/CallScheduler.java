@@ -164,7 +164,7 @@ final class CallScheduler {
             while (!stopped && threads.size() <= wantedThreads()) {
                 Job job = lanes.poll();
                 if (job != null) {
-                    Run run = new Run(job, Thread.currentThread());
+                    Run run = new Run(job, Thread.currentThread(), clock.getAsLong());
                     runs.add(run);
                     if (watchdogIsIdle) {
                         watch.signal();
@@ -205,15 +205,18 @@ final class CallScheduler {
             if (run.job.cancelled || stopped) {
                 throw new Run.Abandoned();
             }
-            if (slowRuns > 0 && runs.stream().anyMatch(other -> other.isStuckIn(call))) {
+            Call timedOut = run.job.timedOut;
+            boolean failsHere = timedOut != null && timedOut.method().equals(call.method());
+            if (failsHere || (slowRuns > 0 && runs.stream().anyMatch(other -> other.isStuckIn(call)))) {
+                run.job.timedOut = failsHere ? null : timedOut;
                 throw new CallTimeoutException(
                         "The call of " + call.method() + " has exceeded '" + settings.key("timeout")
-                                + "', and is still running because it ignores the interrupt. Give its client a read timeout.");
+                                + "', and has ignored the interrupt. Give its client a read timeout.");
             }
             run.begin(call, clock.getAsLong());
         });
         return failure -> {
-            locked(run::end);
+            locked(() -> run.end(clock.getAsLong()));
             Thread.interrupted();
             if (run.abandoned || run.job.cancelled) {
                 throw new Run.Abandoned();
@@ -294,6 +297,7 @@ final class CallScheduler {
         if (stuck) {
             // The next run fails at once where this one is stuck, and so counts the attempt and serves the others.
             run.abandoned = true;
+            run.job.timedOut = run.call().orElse(null);
             lanes.makeReady(run.job);
         }
         if (!stuck && !run.exceeds(settings.slowAfter(), now)) {

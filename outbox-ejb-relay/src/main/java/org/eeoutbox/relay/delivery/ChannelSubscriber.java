@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -36,9 +35,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     /** The consumers of the channel. */
     record Consumers(
-            Function<Object, Envelope> reader,
-            BiFunction<Envelope, CallObserver, Optional<Failure>> delivery,
-            Runnable reportFailure) {}
+            Function<Object, Envelope> reader, Function<Envelope, Delivery.Attempt> delivery, Runnable reportFailure) {}
 
     private final ConsumerSettings settings;
     private final RelayConfig.Retry retry;
@@ -125,6 +122,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         private final Message<?> message;
         private final AckWindow.Slot slot;
         private @Nullable Envelope event;
+        private Delivery.@Nullable Attempt attempt;
         private int failures;
 
         /** Only the failures that were the event's fault. */
@@ -152,9 +150,12 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         public Job.Next run(CallObserver watch) {
             Optional<Failure> failure;
             try {
-                failure = consumers
-                        .delivery()
-                        .apply(event == null ? consumers.reader().apply(message) : event, watch);
+                if (attempt == null) {
+                    attempt = consumers
+                            .delivery()
+                            .apply(event == null ? consumers.reader().apply(message) : event);
+                }
+                failure = attempt.run(watch);
             } catch (RuntimeException | LinkageError e) {
                 consumers.reportFailure().run();
                 failure = Optional.of(new Failure(settings.channel(), e));

@@ -3,9 +3,13 @@ package org.eeoutbox.relay.delivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LogLimiter;
@@ -14,6 +18,7 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 
@@ -22,6 +27,12 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
  * decides whose fault a failure is. The same for local and received events. Thread-safe.
  */
 final class Delivery {
+
+    /** Delivers one event, and returns the first failure. */
+    @FunctionalInterface
+    interface Attempt {
+        Optional<Failure> run(CallObserver observer);
+    }
 
     private final String channel;
     private final Dispatcher dispatcher;
@@ -38,13 +49,37 @@ final class Delivery {
         this.parks = dispatcher.settings(channel).parks();
     }
 
-    /** Empty if every consumer has processed the event or has it parked. */
-    Optional<Failure> toAll(Envelope event, CallObserver observer) {
-        List<Failure> failures = new ArrayList<>();
-        for (String consumer : dispatcher.consumers(channel)) {
-            (parks ? deliverOrPark(consumer, event, observer) : to(consumer, event, observer)).ifPresent(failures::add);
+    /** Each use of the result serves the consumers that have not yet processed the event or had it parked. */
+    Attempt toAll(Envelope event) {
+        Set<String> finished = ConcurrentHashMap.newKeySet();
+        return observer -> {
+            List<Failure> failures = new ArrayList<>();
+            for (String consumer : dispatcher.consumers(channel)) {
+                if (!finished.contains(consumer)) {
+                    (parks ? deliverOrPark(consumer, event, observer) : to(consumer, event, observer))
+                            .ifPresentOrElse(failures::add, () -> finished.add(consumer));
+                }
+            }
+            return failures.stream().findFirst();
+        };
+    }
+
+    /** Why a parked event has to stay for another version of its consumer, if it has to. */
+    Optional<String> whyUnknown(String consumer, OutboxEvent parked) {
+        return ParkedCopy.method(parked.message())
+                .filter(method -> dispatcher.settings(channel).unknownTypes() != ConsumerSettings.UnknownTypes.SKIP)
+                .filter(method -> methodFor(consumer, parked).isEmpty())
+                .map(method -> "It was parked for " + method
+                        + ", and the consumer of the deployment that found it does not take it.");
+    }
+
+    private Optional<String> methodFor(String consumer, OutboxEvent parked) {
+        try {
+            return dispatcher.methodFor(
+                    channel, consumer, ParkedCopy.restore(parked.message()).metadata());
+        } catch (RuntimeException unreadable) {
+            return Optional.of(consumer); // Its delivery fails with the cause.
         }
-        return failures.stream().findFirst();
     }
 
     /** A failure that is not the event's fault is {@linkplain Blame#isExcused excused}. */
@@ -77,9 +112,7 @@ final class Delivery {
         String own = Parking.channel(channel, consumer);
         boolean held;
         try {
-            held = Aggregates.ordering(event.metadata())
-                    .filter(aggregate -> parking.get().holds(new AggregateKey(own, aggregate.type(), aggregate.id())))
-                    .isPresent();
+            held = isHeld(own, event.metadata());
         } catch (RuntimeException e) {
             return Optional.of(new Failure(consumer, e));
         }
@@ -89,7 +122,7 @@ final class Delivery {
         }
         try {
             UUID id = ParkedCopy.id(own, event.metadata());
-            parking.get().park(id, ParkedCopy.of(own, event));
+            parking.get().park(id, ParkedCopy.of(own, event, takenBy(consumer, event)));
             if (!held) {
                 ConsumerLog.PARKED.limited(limiter, consumer, null, Call.idOf(event), channel, consumer, id, own);
             }
@@ -97,5 +130,20 @@ final class Delivery {
         } catch (RuntimeException e) {
             return Optional.of(new Failure(consumer, e));
         }
+    }
+
+    /** A redelivered event from before the parked ones is not held: behind them, it would come last. */
+    private boolean isHeld(String own, EventMetadata event) {
+        return Aggregates.ordering(event)
+                .map(aggregate -> new AggregateKey(own, aggregate.type(), aggregate.id()))
+                .filter(parking.get()::holds)
+                .filter(key -> !ParkedCopy.precedes(event, parking.get().firstHeaders(key)))
+                .isPresent();
+    }
+
+    private Optional<String> takenBy(String consumer, Envelope event) {
+        return event.metadata()
+                .attribute("type")
+                .flatMap(type -> dispatcher.methodFor(channel, consumer, event.metadata()));
     }
 }

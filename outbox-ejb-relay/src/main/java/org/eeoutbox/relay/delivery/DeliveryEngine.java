@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -66,8 +65,7 @@ public final class DeliveryEngine {
                         new LocalDestination(
                                 channel,
                                 scheduler,
-                                (event, watch) ->
-                                        delivery.toAll(Envelope.of(event, defaults.source()), observed(watch)),
+                                event -> withObservers(delivery.toAll(Envelope.of(event, defaults.source()))),
                                 dispatcher::whyUnknown));
             }
             for (String consumer : settings.parks() ? dispatcher.consumers(channel) : List.<String>of()) {
@@ -77,9 +75,9 @@ public final class DeliveryEngine {
                         new LocalDestination(
                                 parked,
                                 scheduler,
-                                (event, watch) ->
+                                event -> watch ->
                                         delivery.to(consumer, ParkedCopy.restore(event.message()), observed(watch)),
-                                event -> Optional.empty()));
+                                event -> delivery.whyUnknown(consumer, event)));
             }
         }
     }
@@ -87,6 +85,10 @@ public final class DeliveryEngine {
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
     public void observe(CallObserver observer) {
         observers.add(observer);
+    }
+
+    private Delivery.Attempt withObservers(Delivery.Attempt attempt) {
+        return watch -> attempt.run(observed(watch));
     }
 
     /** The scheduler's watch comes first, since it may refuse the call, and ends last, since it may unwind the thread. */
@@ -120,7 +122,7 @@ public final class DeliveryEngine {
         Delivery delivery = requireNonNull(deliveries.get(channel));
         var consumers = new ChannelSubscriber.Consumers(
                 dispatcher.support()::read,
-                (event, watch) -> delivery.toAll(event, observed(watch)),
+                event -> withObservers(delivery.toAll(event)),
                 () -> dispatcher.reportFailure(channel));
         var subscriber = new ChannelSubscriber(
                 dispatcher.settings(channel), defaults.retry(), requireNonNull(schedulers.get(channel)), consumers);

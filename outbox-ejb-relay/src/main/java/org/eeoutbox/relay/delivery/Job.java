@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
+import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,10 @@ final class Job {
     final Task task;
     long dueAt;
     boolean cancelled;
+
+    /** The call that an abandoned run was stuck in. The next run fails there instead of calling again. */
+    @Nullable
+    Call timedOut;
 
     Job(CallScheduler.Source source, Object lane, Task task) {
         this.source = source;

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.LogLimiter;
@@ -28,7 +27,7 @@ final class LocalDestination implements Destination {
     private final String channel;
     private final CallScheduler scheduler;
     private final CallScheduler.Source source;
-    private final BiFunction<OutboxEvent, CallObserver, Optional<Failure>> delivery;
+    private final Function<OutboxEvent, Delivery.Attempt> delivery;
     private final Function<OutboxEvent, Optional<String>> whyUnknown;
     private final Map<UUID, Job> jobs = new ConcurrentHashMap<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
@@ -36,7 +35,7 @@ final class LocalDestination implements Destination {
     LocalDestination(
             String channel,
             CallScheduler scheduler,
-            BiFunction<OutboxEvent, CallObserver, Optional<Failure>> delivery,
+            Function<OutboxEvent, Delivery.Attempt> delivery,
             Function<OutboxEvent, Optional<String>> whyUnknown) {
         this.channel = channel;
         this.scheduler = scheduler;
@@ -48,8 +47,9 @@ final class LocalDestination implements Destination {
     /** The engine keeps each aggregate's order, so every event has a lane of its own. */
     CompletionStage<Void> send(OutboxEvent event) {
         CompletableFuture<Void> result = new CompletableFuture<>();
+        Delivery.Attempt attempt = delivery.apply(event);
         Job job = source.submit(event.id(), watch -> {
-            Optional<Failure> failure = deliver(event, watch);
+            Optional<Failure> failure = deliver(attempt, watch);
             return Job.Next.finish(() -> failure.ifPresentOrElse(
                     each -> result.completeExceptionally(nack(each)), () -> result.complete(null)));
         });
@@ -57,9 +57,9 @@ final class LocalDestination implements Destination {
         return result.whenComplete((acked, failure) -> jobs.remove(event.id(), job));
     }
 
-    private Optional<Failure> deliver(OutboxEvent event, CallObserver watch) {
+    private Optional<Failure> deliver(Delivery.Attempt attempt, CallObserver watch) {
         try {
-            return delivery.apply(event, watch);
+            return attempt.run(watch);
         } catch (RuntimeException e) {
             // Such as a parked event whose headers were repaired wrongly.
             return Optional.of(new Failure(channel, e));

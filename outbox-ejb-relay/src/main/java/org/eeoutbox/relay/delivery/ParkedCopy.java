@@ -6,10 +6,12 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
@@ -32,6 +34,7 @@ final class ParkedCopy {
     private static final String OWN = "outbox.";
     private static final String ESCAPED_HEADER = OWN + "header.";
     private static final String ESCAPED_ATTRIBUTE = OWN + "attribute.";
+    private static final String METHOD = OWN + "method";
     private static final String CONTENT_TYPE = "content-type";
     private static final String DATA_CONTENT_TYPE = "datacontenttype";
     private static final String NO_CONTENT_TYPE = "application/octet-stream";
@@ -54,8 +57,12 @@ final class ParkedCopy {
                 .orElseGet(UUID::randomUUID);
     }
 
-    /** Throws an {@link OutboxMessageException} if the event cannot be stored whole. */
-    static OutboxMessage of(String channel, Envelope event) {
+    /**
+     * Throws an {@link OutboxMessageException} if the event cannot be stored whole.
+     *
+     * @param method the one that takes the event; empty if it is parked only to keep its aggregate's order
+     */
+    static OutboxMessage of(String channel, Envelope event, Optional<String> method) {
         EventMetadata metadata = event.metadata();
         Aggregate aggregate = Aggregates.of(metadata).orElse(new Aggregate("record", "without key"));
         Map<String, String> attributes = new TreeMap<>(metadata.attributes());
@@ -79,6 +86,7 @@ final class ParkedCopy {
                         .orElse(1));
         write(message, attributes, PLAIN_ATTRIBUTE, ATTRIBUTE, ESCAPED_ATTRIBUTE);
         write(message, headers, PLAIN_HEADER, "", ESCAPED_HEADER);
+        method.ifPresent(name -> message.header(METHOD, name));
         if (metadata instanceof BrokerRecord record) {
             record.details().forEach((name, value) -> message.header(OWN + name, encodable(value)));
         }
@@ -90,6 +98,28 @@ final class ParkedCopy {
                             + ", which cannot be stored. Configure the channel to deliver bytes.");
         }
         return (Aggregates.ordering(metadata).isPresent() ? message : message.unordered()).build();
+    }
+
+    static Optional<String> method(OutboxMessage copy) {
+        return Optional.ofNullable(copy.headers().get(METHOD));
+    }
+
+    /** Whether an event is known to come before a parked one of its aggregate: by its place in Kafka, or else by its sequence. */
+    static boolean precedes(EventMetadata event, Map<String, String> parked) {
+        Map<String, String> details = event instanceof BrokerRecord record ? record.details() : Map.of();
+        if (details.containsKey("offset")) {
+            return isLess(details, parked, OWN, "offset", "topic", "partition");
+        }
+        return isLess(event.attributes(), parked, ATTRIBUTE, "sequence", "source", "channel");
+    }
+
+    private static boolean isLess(
+            Map<String, String> own, Map<String, String> parked, String prefix, String number, String... scope) {
+        String mine = own.getOrDefault(number, "");
+        String theirs = parked.getOrDefault(prefix + number, "");
+        return Stream.of(scope).allMatch(name -> Objects.equals(own.get(name), parked.get(prefix + name)))
+                && Stream.of(mine, theirs).allMatch(text -> text.matches("[0-9]{1,18}"))
+                && Long.parseLong(mine) < Long.parseLong(theirs);
     }
 
     private static void write(

@@ -37,7 +37,8 @@ final class Run {
     private boolean interrupted;
     private long interruptedAt;
 
-    Run(Job job, Thread thread) {
+    Run(Job job, Thread thread, long now) {
+        this.startedAt = now;
         this.job = job;
         this.thread = thread;
     }
@@ -48,16 +49,18 @@ final class Run {
         interrupted = false;
     }
 
-    void end() {
+    void end(long now) {
         call = null;
+        startedAt = now;
     }
 
     Optional<Call> call() {
         return Optional.ofNullable(call);
     }
 
+    /** Also between calls, where it may wait for a lock or a connection. */
     boolean exceeds(Duration limit, long now) {
-        return call != null && now - startedAt >= limit.toNanos();
+        return now - startedAt >= limit.toNanos();
     }
 
     Optional<SlowCall> describe(long now) {

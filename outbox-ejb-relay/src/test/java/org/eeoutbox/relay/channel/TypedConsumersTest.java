@@ -128,6 +128,13 @@ class TypedConsumersTest {
         void on(String event) {}
     }
 
+    static class Other {
+        static class Raw {
+            @Incoming("outbox")
+            void on(String event) {}
+        }
+    }
+
     static class Misspelt {
         @Incoming("ordres")
         void on(Paid event) {}
@@ -359,6 +366,9 @@ class TypedConsumersTest {
         assertThatThrownBy(() -> start(List.of(Misspelt.class))).hasMessageContaining("'ordres' would receive nothing");
         assertThatThrownBy(() -> start(List.of(OfKafka.class))).hasMessageContaining("has unsupported parameters");
         assertThatThrownBy(() -> start(List.of(Overlapping.class))).hasMessageContaining("takes the same events");
+        assertThatThrownBy(() ->
+                        start(List.of(Raw.class, Other.Raw.class), "outbox.consumer.outbox.on-failure", "quarantine"))
+                .hasMessageContaining("would share the parked events of 'Raw'");
         assertThatThrownBy(
                         () -> start(List.of(OwnTopic.class), "mp.messaging.outgoing.orders.connector", "smallrye-amqp"))
                 .hasMessageContaining("Configure the channel 'mp.messaging.incoming.orders-loopback.*'");

@@ -47,7 +47,7 @@ class ChannelSubscriberTest {
         scheduler = new CallScheduler(settings, concurrency.orElse(1), Thread::new, System::nanoTime);
         var consumers = new ChannelSubscriber.Consumers(
                 message -> (Envelope) ((Message<?>) message).getPayload(),
-                (event, watch) -> consumer.apply(event).map(cause -> new Failure("billing", cause)),
+                event -> watch -> consumer.apply(event).map(cause -> new Failure("billing", cause)),
                 () -> steps.add("failing"));
         ChannelSubscriber subscriber = new ChannelSubscriber(
                 settings, new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)), scheduler, consumers);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
@@ -35,7 +36,8 @@ class ParkedCopyTest {
                 "Content-Type",
                 "a");
 
-        Envelope restored = ParkedCopy.restore(ParkedCopy.of("orders@billing", event(attributes, headers)));
+        Envelope restored =
+                ParkedCopy.restore(ParkedCopy.of("orders@billing", event(attributes, headers), Optional.empty()));
 
         assertThat(restored.metadata().attributes()).isEqualTo(attributes);
         assertThat(restored.metadata().headers()).isEqualTo(headers);
@@ -61,7 +63,7 @@ class ParkedCopyTest {
                         "text/plain"),
                 Map.of("tenant", "a", "x y", "z", "ce_id", "1"));
 
-        assertThat(ParkedCopy.of("orders@billing", event))
+        assertThat(ParkedCopy.of("orders@billing", event, Optional.of("shop.Billing.on")))
                 .isEqualTo(OutboxMessage.about("order", "7")
                         .channel("orders@billing")
                         .type("paid")
@@ -72,6 +74,7 @@ class ParkedCopyTest {
                         .header("ce.type", "paid")
                         .header("ce.aggregatetype", "order")
                         .header("ce.subject", "7")
+                        .header("outbox.method", "shop.Billing.on")
                         .header("tenant", "a")
                         .header("outbox.header.1", "x+y=z")
                         .build());
@@ -81,7 +84,8 @@ class ParkedCopyTest {
 
     @Test
     void aRecordWithoutAKeyHoldsNothingBack() {
-        assertThat(ParkedCopy.of("in@billing", event(Map.of(), Map.of())).ordered())
+        assertThat(ParkedCopy.of("in@billing", event(Map.of(), Map.of()), Optional.empty())
+                        .ordered())
                 .isFalse();
     }
 
@@ -89,6 +93,7 @@ class ParkedCopyTest {
     void whatDoesNotFitIsRefusedRatherThanCut() {
         Envelope large = event(Map.of(), Map.of("large", "x".repeat(OutboxMessage.MAX_HEADERS)));
 
-        assertThatThrownBy(() -> ParkedCopy.of("in@billing", large)).hasMessageContaining("the limit is 65536");
+        assertThatThrownBy(() -> ParkedCopy.of("in@billing", large, Optional.empty()))
+                .hasMessageContaining("the limit is 65536");
     }
 }

@@ -5,7 +5,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
@@ -15,6 +18,7 @@ import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.operations.AggregateKey;
@@ -32,6 +36,14 @@ public final class JdbcParking implements Parking {
             + " UNION ALL SELECT 1 FROM outbox_schema WHERE version = 1 AND EXISTS (SELECT 1 FROM outbox_event"
             + AGGREGATE
             + " AND shard = ? AND sequence IS NOT NULL)";
+
+    private static final String FIRST = Stream.of(
+                    "outbox_event" + AGGREGATE + " AND shard = ?",
+                    "outbox_waiting" + AGGREGATE,
+                    "outbox_quarantine" + AGGREGATE)
+            .map(rows ->
+                    "(SELECT position, headers FROM " + rows + " AND sequence IS NOT NULL ORDER BY position LIMIT 1)")
+            .collect(Collectors.joining(" UNION ALL ", "", " ORDER BY position LIMIT 1"));
 
     private static final String EXISTS =
             "SELECT 1 FROM outbox_event WHERE id = ? UNION ALL SELECT 1 FROM outbox_waiting"
@@ -56,6 +68,23 @@ public final class JdbcParking implements Parking {
             int shard = PendingEvent.shard(key.type(), key.id(), shards);
             return context.on(connection)
                     .exists(HOLDS, key.channel(), key.type(), key.id(), key.channel(), key.type(), key.id(), shard);
+        } catch (SQLException e) {
+            throw new OutboxStoreException("Cannot look for parked events" + SqlErrors.describe(e), e);
+        }
+    }
+
+    @Override
+    public Map<String, String> firstHeaders(AggregateKey key) {
+        SqlContext context = schema.context();
+        List<Object> aggregate = List.of(key.channel(), key.type(), key.id());
+        Object[] parameters = Stream.of(
+                        aggregate, List.of(PendingEvent.shard(key.type(), key.id(), shards)), aggregate, aggregate)
+                .flatMap(List::stream)
+                .toArray();
+        try (Connection connection = dataSource.getConnection()) {
+            return context.on(connection)
+                    .first(row -> Headers.fromColumn(row.getString(2)), FIRST, parameters)
+                    .orElse(Map.of());
         } catch (SQLException e) {
             throw new OutboxStoreException("Cannot look for parked events" + SqlErrors.describe(e), e);
         }

@@ -30,7 +30,8 @@ public final class Headers {
         return json.build().toString();
     }
 
-    static Map<String, String> fromColumn(String column) {
+    /** Reads the column, which may be {@code null}. */
+    public static Map<String, String> fromColumn(String column) {
         Map<String, String> headers = new TreeMap<>();
         if (column == null) {
             return headers;

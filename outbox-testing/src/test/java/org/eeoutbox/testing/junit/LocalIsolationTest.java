@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.operations.Intent;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +38,11 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.attempts.max=3",
             "outbox.attempts.min-delay=1h",
             "outbox.consumer.jobs.slow-after=100ms",
-            "outbox.consumer.timed.timeout=300ms"
+            "outbox.consumer.timed.timeout=300ms",
+            "outbox.channels=single",
+            "outbox.consumer.single.timeout=2s",
+            "outbox.consumer.single.concurrency=1",
+            "outbox.consumer.single.spare-threads=0"
         })
 public class LocalIsolationTest {
 
@@ -51,7 +57,22 @@ public class LocalIsolationTest {
         public record Timed(@AggregateId String id, String how) {}
 
         @ApplicationScoped
+        public static class Audit {
+            @Incoming("single")
+            public void on(String event) {
+                Effects.add("audited");
+            }
+        }
+
+        @ApplicationScoped
         public static class Consumers {
+            /** Returns by itself, after its run has been abandoned. */
+            @Incoming("single")
+            public void stubborn(String event) {
+                CALLS.add("stubborn");
+                gate.acquireUninterruptibly();
+            }
+
             /** Without the inbox, so that a repeated call shows as a second effect. */
             @Incoming("jobs")
             public void on(Job job) throws Exception {
@@ -210,6 +231,28 @@ public class LocalIsolationTest {
         });
         assertThat(Effects.all()).containsExactly("1 " + how);
         assertThat(CALLS).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void anIgnoredInterruptCountsOnceAlsoWithoutASpareThread() {
+        Nodes.Node node = nodes.start();
+        outbox.inTransaction(() -> beans.select(Outbox.class)
+                .get()
+                .append(OutboxMessage.about("job", "1")
+                        .type("any")
+                        .channel("single")
+                        .json("{}")
+                        .build()));
+        eventually()
+                .until(() -> node.engine.slowCalls().stream()
+                        .anyMatch(call -> call.method().endsWith("stubborn")));
+
+        gate.release();
+
+        eventually()
+                .untilAsserted(() -> assertThat(errors("CallTimeoutException")).hasSize(1));
+        assertThat(CALLS).containsExactly("stubborn");
+        assertThat(Effects.all()).containsExactly("audited");
     }
 
     @Test

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
@@ -26,6 +28,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.Parking;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Repair;
 import org.junit.jupiter.api.AfterEach;
@@ -45,6 +48,7 @@ import org.junit.jupiter.api.Test;
         })
 public class ParkingTest {
 
+    static final AtomicInteger POISON_CALLS = new AtomicInteger();
     static volatile boolean mailIsDown;
 
     public static class App {
@@ -61,6 +65,7 @@ public class ParkingTest {
             @Idempotent("billing")
             public void paid(Paid event, EventMetadata metadata) {
                 if (event.name().equals("poison")) {
+                    POISON_CALLS.incrementAndGet();
                     throw new IllegalArgumentException("Cannot bill that.");
                 }
                 Effects.add("billed " + event.name() + metadata.header("tenant").orElse(""));
@@ -76,7 +81,10 @@ public class ParkingTest {
         @ApplicationScoped
         public static class Mailer {
             @Incoming("payments")
-            public void paid(Paid event) {
+            public void paid(Paid event) throws IOException {
+                if (mailIsDown && event.name().equals("new")) {
+                    throw new IOException("Cannot write.");
+                }
                 Effects.add("mailed " + event.name());
             }
 
@@ -105,6 +113,8 @@ public class ParkingTest {
     @BeforeEach
     void prepare() {
         Effects.create();
+        POISON_CALLS.set(0);
+        mailIsDown = false;
         nodes = new Nodes(beans);
     }
 
@@ -230,11 +240,53 @@ public class ParkingTest {
         Effects.update("ALTER TABLE outbox_event ADD CONSTRAINT full_disk CHECK (channel <> 'payments@billing')");
         List<String> acked = nodes.start().receive("payments", List.of(event("a", 1, "paid", "poison")));
 
-        eventually().until(() -> effects("mailed").size() > 2);
+        eventually().until(() -> POISON_CALLS.get() > 2);
         assertThat(acked).isEmpty();
+        assertThat(effects("mailed")).hasSize(1);
 
         Effects.update("ALTER TABLE outbox_event DROP CONSTRAINT full_disk");
         eventually().until(() -> acked.size() == 1);
         assertThat(quarantined("payments@billing")).isNotNull();
+    }
+
+    @Test
+    void aRedeliveryDoesNotPutAnOldEventBehindAParkedOne() {
+        mailIsDown = true;
+        List<Envelope> events = List.of(event("a", 1, "paid", "old"), event("a", 2, "paid", "new"));
+        List<String> acked = nodes.start()
+                .receive(
+                        "payments",
+                        Stream.concat(events.stream(), events.stream()).toList());
+        eventually().until(() -> acked.size() == 4);
+
+        UUID id = quarantined("payments@Mailer");
+        mailIsDown = false;
+        outbox.operations().republish(id, Intent.because("test"));
+
+        eventually()
+                .until(() -> outbox.pending().isEmpty() && outbox.quarantined().isEmpty());
+        assertThat(effects("mailed")).containsExactly("mailed old", "mailed old", "mailed new");
+    }
+
+    @Test
+    void anOlderVersionOfTheConsumerLeavesAnEventThatWasParkedForANewMethod() {
+        beans.select(Parking.class)
+                .get()
+                .park(
+                        UUID.randomUUID(),
+                        OutboxMessage.about("order", "a")
+                                .channel("payments@billing")
+                                .type("refunded")
+                                .header("ce.id", "1")
+                                .header("ce.type", "refunded")
+                                .header("outbox.method", "Billing.refunded")
+                                .json("{}")
+                                .build());
+
+        nodes.start();
+
+        eventually()
+                .untilAsserted(() -> assertThat(Effects.strings("SELECT error_kind FROM outbox_waiting"))
+                        .containsExactly("unknown-type"));
     }
 }
