@@ -54,6 +54,8 @@ public final class ConsumerDiscovery {
     private final Set<Class<?>> eventClasses = new HashSet<>();
     private final Set<Class<?>> fired = new HashSet<>();
     private final Set<Class<?>> firedAs = new HashSet<>();
+    private final Set<Class<?>> firedByOtherWars = new HashSet<>();
+    private boolean otherWarConsumes;
     private boolean customized;
     private boolean assigned;
 
@@ -68,12 +70,15 @@ public final class ConsumerDiscovery {
             customized |= mayConvertPayloads(type);
             EventClasses.firedBy(type).stream()
                     .filter(each -> each != Object.class)
-                    .forEach(firedAs::add);
+                    .forEach(each -> (isOfAnotherWar(javaClass) ? firedByOtherWars : firedAs).add(each));
         }
         if (Modifier.isAbstract(javaClass.getModifiers())
                 || type.getMethods().stream()
-                        .allMatch(method -> incoming(method).isEmpty())
-                || ApplicationLoader.isOfAnother(ConsumerDiscovery.class, javaClass.getClassLoader())) {
+                        .allMatch(method -> incoming(method).isEmpty())) {
+            return;
+        }
+        if (isOfAnotherWar(javaClass)) {
+            otherWarConsumes = true;
             return;
         }
         for (var method : event.configureAnnotatedType().methods()) {
@@ -91,6 +96,10 @@ public final class ConsumerDiscovery {
                                 .add(consumer));
             });
         }
+    }
+
+    private static boolean isOfAnotherWar(Class<?> type) {
+        return ApplicationLoader.isOfAnother(ConsumerDiscovery.class, type.getClassLoader());
     }
 
     private static Optional<Annotation> incoming(AnnotatedMethod<?> method) {
@@ -247,10 +256,19 @@ public final class ConsumerDiscovery {
                         each -> each.consumer().consumerName(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** The marked classes that fit one of the application's injected {@code Event}s. */
+    /**
+     * The marked classes that fit one of the application's injected {@code Event}s. The events of an EAR's other WARs count
+     * only if those have no consumers, since they may otherwise deliver the events themselves.
+     */
     synchronized Set<Class<?>> firedClasses() {
+        Set<Class<?>> injected = new HashSet<>(firedAs);
+        if (!otherWarConsumes) {
+            injected.addAll(firedByOtherWars);
+        }
         return eventClasses.stream()
-                .filter(type -> fired.contains(type) || firedAs.stream().anyMatch(each -> each.isAssignableFrom(type)))
+                .filter(type -> !otherWarConsumes || !isOfAnotherWar(type))
+                .filter(type ->
+                        injected.stream().anyMatch(each -> each.isAssignableFrom(type) || type.isAssignableFrom(each)))
                 .collect(Collectors.toSet());
     }
 

@@ -66,6 +66,14 @@ public abstract class EarContract {
                 war("west", "west_").classes(ActionServlet.class, Ledger.class, Auditor.class)));
     }
 
+    @Deployment(name = "own-events", testable = false, managed = false)
+    static EnterpriseArchive ownEvents() {
+        return ear(
+                "own-events",
+                war("sales", "both_").classes(Sales.class),
+                war("stock", "both_").classes(Stock.class));
+    }
+
     @BeforeEach
     void createEffects() throws SQLException {
         try (Connection connection = Lab.database().getConnection();
@@ -130,6 +138,28 @@ public abstract class EarContract {
         assertThat(effects(id))
                 .as(war)
                 .containsExactly("audit", "called", "called-retry", "ejb", "inbox", "plain", "typed", "typed-retry");
+    }
+
+    @Test
+    void eachWarRelaysItsOwnEventsFromSharedTables() throws Exception {
+        List<String> ids = new ArrayList<>();
+        deployer.deploy("own-events");
+        try {
+            for (int request = 0; request < 20; request++) {
+                String id = UUID.randomUUID().toString();
+                call("sales", "fire", id);
+                call("stock", "fire", id);
+                ids.add(id);
+            }
+            awaitSettled("both_");
+        } finally {
+            deployer.undeploy("own-events");
+        }
+
+        for (String id : ids) {
+            assertThat(effects(id))
+                    .containsExactly("sales.changed", "sales.reported", "stock.changed", "stock.reported");
+        }
     }
 
     private static TestWar war(String name, String tablePrefix) {
