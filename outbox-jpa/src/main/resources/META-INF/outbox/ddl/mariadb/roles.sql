@@ -40,6 +40,9 @@ GRANT SELECT, DELETE ON outbox_inbox TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_relay;
 GRANT SELECT, UPDATE, DELETE ON outbox_aggregate TO outbox_relay;
 
+-- Parks a consumer's failed events (on-failure=quarantine).
+GRANT INSERT ON outbox_aggregate TO outbox_relay;
+
 -- Repairs, republishes, discards and replays events. Cannot change or delete audit records.
 GRANT SELECT ON outbox_schema TO outbox_operator;
 GRANT SELECT ON outbox_published TO outbox_operator;

@@ -29,6 +29,10 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_audit, outbox_inbox TO outbox_relay;
 GRANT SELECT, UPDATE, DELETE ON outbox_aggregate, outbox_inbox_sequence TO outbox_relay;
 
+-- Parks a consumer's failed events (on-failure=quarantine).
+GRANT INSERT ON outbox_aggregate TO outbox_relay;
+GRANT USAGE ON SEQUENCE outbox_position TO outbox_relay;
+
 -- The same where an external reader publishes (outbox.relay=external): how far it can have come, and the note of a gap.
 GRANT SELECT ON SEQUENCE outbox_position TO outbox_relay;
 GRANT INSERT ON outbox_audit TO outbox_relay;
