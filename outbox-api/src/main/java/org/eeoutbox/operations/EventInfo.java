@@ -35,11 +35,24 @@ public record EventInfo(
         Optional<Failure> failure) {
 
     /**
+     * Distinguishes an error from a progress report. While an event waits for a slow call to end, or for a deployment that
+     * knows its type, {@link #failure} has the kind {@code running} or {@code unknown-type} and describes that.
+     *
+     * @return whether {@link #failure} is present and describes an error
+     */
+    public boolean hasFailed() {
+        return failure.filter(last -> waiting.isEmpty()
+                        || !(last.kind().equals("running") || last.kind().equals("unknown-type")))
+                .isPresent();
+    }
+
+    /**
      * Why an event waits.
      *
      * @param reason {@code retry} after a failure, {@code blocked} behind another event of its aggregate,
      *     {@code delayed}, {@code replay} to be sent once more, or {@code resuming} as the next event of an unblocked
-     *     aggregate that is catching up; later releases may add others
+     *     aggregate that is catching up, {@code running} during a consumer's slow call, or {@code unknown-type} until
+     *     a deployment knows its type; later releases may add others
      * @param until when it is due, by the database's clock; empty if it waits for another event
      */
     public record Waiting(String reason, Optional<Instant> until) {}

@@ -1,5 +1,6 @@
 package org.eeoutbox.operations;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -46,6 +47,17 @@ public interface OutboxOperations {
      * @return empty if there is none
      */
     Optional<EventDetails> show(UUID id);
+
+    /**
+     * Finds events that are parked for consumers. The history is searched only if no unpublished event matches, which can
+     * take as long as a {@link #find} there.
+     *
+     * @param id the id of a parked event, or the CloudEvents id of the event that was received
+     * @return that parked event, or the received event's copies in the order of their channels; by default none
+     */
+    default List<ParkedEvent> parked(String id) {
+        return List.of();
+    }
 
     /**
      * What an event carries. Not audited, unlike {@link OutboxInspection#reveal}.
@@ -130,7 +142,8 @@ public interface OutboxOperations {
     /**
      * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In the
      * audit and in other events' errors, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
-     * sent, or that an external reader finds in the WAL, may still arrive.
+     * sent, or that an external reader finds in the WAL, may still arrive. Does the same on the channels
+     * {@code <channel>@<consumer>}, which hold the events that are parked for this channel's consumers.
      *
      * <p>Works in short transactions. After a failure, call it again: the aggregate may be blocked until then. If the
      * aggregate returns, it restarts at sequence 1, unless counter expiry or a restart of sequences has been used. The
@@ -149,7 +162,7 @@ public interface OutboxOperations {
      * Deletes a published event from the history, for example because its payload contains a secret. The database user
      * needs the role {@code outbox_eraser}.
      *
-     * @param id the event
+     * @param id the event; the copies that were parked for its consumers are deleted too
      * @param intent the reason, and whether this is a dry run
      * @return not done if the event is unknown, or if a copy of it is pending, waiting or quarantined
      */
@@ -160,7 +173,8 @@ public interface OutboxOperations {
     /**
      * Sends published events once more, with their ids: whatever recognises duplicates will drop them. They leave in the
      * order in which they were published, beside new events, and stand in nobody's way. Events that wait already, or
-     * that are in quarantine, are passed over. In transactions of at most 500.
+     * that are in quarantine, are passed over. In transactions of at most 500. Events that were parked for a consumer match
+     * only if the criteria name their channel or id, since replaying the original reaches that consumer too.
      *
      * @param criteria which ones; published, with a time. What is published after the call began is not among them
      * @param intent why

@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @Command(
         name = "erase",
-        description = "Erase an aggregate from all tables, or one event from the history."
-                + " Needs --yes and the database role outbox_eraser.",
+        description =
+                "Erase an aggregate from all tables, or one event from the history, with the copies parked for consumers."
+                        + " Needs --yes and the database role outbox_eraser.",
         usageHelpAutoWidth = true)
 final class EraseCommand extends ChangeCommand {
 

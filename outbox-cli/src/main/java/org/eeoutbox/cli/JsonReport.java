@@ -15,6 +15,7 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.ParkedEvent;
 
 /** One JSON object on one line. What is absent is null; times are ISO 8601 in UTC. */
 final class JsonReport implements Report {
@@ -35,9 +36,20 @@ final class JsonReport implements Report {
     }
 
     @Override
-    public void details(EventDetails details, Optional<EventContent> content) {
+    public void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content) {
+        JsonArrayBuilder copies = Json.createArrayBuilder();
+        JsonValue own = JsonValue.NULL;
+        for (ParkedEvent each : parked) {
+            if (each.event().id().equals(details.event().id())) {
+                own = parked(each).build();
+            } else {
+                copies.add(parked(each));
+            }
+        }
         JsonObjectBuilder json = event(details.event())
-                .add("block", details.block().map(JsonReport::block).orElse(JsonValue.NULL));
+                .add("block", details.block().map(JsonReport::block).orElse(JsonValue.NULL))
+                .add("parked", own)
+                .add("copies", copies);
         content.ifPresent(carried -> json.add("content", content(carried)));
         print(json);
     }
@@ -84,6 +96,16 @@ final class JsonReport implements Report {
                 .add("since", event.since().toString())
                 .add("waiting", event.waiting().map(JsonReport::waiting).orElse(JsonValue.NULL))
                 .add("failure", event.failure().map(JsonReport::failure).orElse(JsonValue.NULL));
+    }
+
+    private static JsonObjectBuilder parked(ParkedEvent parked) {
+        return Json.createObjectBuilder()
+                .add("event", event(parked.event()))
+                .add("channel", parked.channel())
+                .add("consumer", parked.consumer())
+                .add(
+                        "originalId",
+                        parked.originalId().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL));
     }
 
     private static JsonValue waiting(EventInfo.Waiting waiting) {

@@ -66,7 +66,8 @@ final class RepairCommand extends ChangeCommand {
         @Option(
                 names = "--header",
                 paramLabel = "NAME=VALUE",
-                description = "Replace all headers. Repeat it for each header.")
+                description = "Replace all headers. Repeat it for each header. A parked event keeps its other ce.* and"
+                        + " outbox.* headers; an empty value removes one.")
         private Map<String, String> named;
 
         @Option(names = "--no-headers", description = "Remove all headers.")

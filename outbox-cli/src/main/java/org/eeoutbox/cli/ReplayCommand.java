@@ -9,7 +9,8 @@ import picocli.CommandLine.Mixin;
 /** Sends history once more. */
 @Command(
         name = "replay",
-        description = "Publish events from the history again, with the same IDs. Needs --from, --until and --yes.",
+        description = "Publish events from the history again, with the same IDs. Needs --from, --until and --yes."
+                + " Events that were parked for a consumer need --channel CHANNEL@CONSUMER.",
         usageHelpAutoWidth = true)
 final class ReplayCommand extends ChangeCommand {
 

@@ -8,13 +8,14 @@ import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.ParkedEvent;
 
 /** How results are written to standard output. */
 interface Report {
 
     void page(EventState state, EventPage page);
 
-    void details(EventDetails details, Optional<EventContent> content);
+    void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content);
 
     void outcomes(List<Outcome> outcomes, boolean dryRun);
 

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.spi.AesGcmProtector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,8 +24,17 @@ import picocli.CommandLine.Parameters;
         usageHelpAutoWidth = true)
 final class ShowCommand extends DatabaseCommand {
 
-    @Parameters(paramLabel = "ID", description = "Event ID.")
+    @Parameters(
+            paramLabel = "ID",
+            arity = "0..1",
+            description = "Event ID. That of a received event finds its parked copies.")
     private UUID id;
+
+    @Option(
+            names = "--original-id",
+            paramLabel = "TEXT",
+            description = "Show the parked copy of the event with this CloudEvents ID, which need not be a UUID.")
+    private String originalId;
 
     @Option(names = "--payload", description = "Include the payload and headers.")
     private boolean payload;
@@ -39,6 +50,9 @@ final class ShowCommand extends DatabaseCommand {
 
     @Override
     void check() {
+        if ((id == null) == (originalId == null)) {
+            throw bad("give either ID or --original-id");
+        }
         if (decrypt && payloadFile == null) {
             throw bad("--decrypt needs --payload-file, so that clear text stays out of terminals and logs");
         }
@@ -49,11 +63,19 @@ final class ShowCommand extends DatabaseCommand {
 
     @Override
     int run(OutboxOperations operations, Report report) {
-        Optional<EventDetails> details = operations.show(id);
+        String asked = id == null ? originalId : id.toString();
+        List<ParkedEvent> parked = operations.parked(asked);
+        Optional<EventDetails> details = Optional.ofNullable(id)
+                .flatMap(operations::show)
+                .or(() -> parked.stream()
+                        .findFirst()
+                        .flatMap(copy -> operations.show(copy.event().id())));
         boolean wanted = payload || payloadFile != null;
-        Optional<EventContent> content = wanted ? operations.content(id) : Optional.empty();
+        Optional<EventContent> content = wanted
+                ? details.flatMap(found -> operations.content(found.event().id()))
+                : Optional.empty();
         if (details.isEmpty() || wanted && content.isEmpty()) {
-            tell("outboxctl: there is no event " + id);
+            tell("outboxctl: there is no event " + Texts.lines(asked));
             return Outboxctl.NOT_DONE;
         }
         Optional<byte[]> bytes = content.flatMap(EventContent::payload);
@@ -63,7 +85,7 @@ final class ShowCommand extends DatabaseCommand {
         if (payloadFile != null) {
             bytes.ifPresent(this::write);
         }
-        report.details(details.get(), payload ? content : Optional.empty());
+        report.details(details.get(), parked, payload ? content : Optional.empty());
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
                     "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");

@@ -12,6 +12,7 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.ParkedEvent;
 
 /** Text for people. */
 final class TableReport implements Report {
@@ -49,9 +50,11 @@ final class TableReport implements Report {
                 event.since().toString(),
                 event.waiting().map(waiting -> cell(waiting(waiting))).orElse(""),
                 event.failure().map(failure -> "" + failure.attempts()).orElse(""),
-                event.failure()
-                        .map(failure -> cell(failure.kind() + ": " + failure.error()))
-                        .orElse(""));
+                event.failure().map(failure -> cell(problem(event, failure))).orElse(""));
+    }
+
+    private static String problem(EventInfo event, EventInfo.Failure failure) {
+        return (event.hasFailed() ? failure.kind() + ": " : "") + failure.error();
     }
 
     private static String cell(String text) {
@@ -87,11 +90,12 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void details(EventDetails details, Optional<EventContent> content) {
+    public void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content) {
         EventInfo event = details.event();
         line("event", event.id().toString());
         line("state", Names.of(event.state()) + " since " + event.since());
         line("aggregate", event.aggregate().toString());
+        parked.forEach(each -> parked(event, each));
         line("sequence", event.sequence().isPresent() ? sequence(event) : "none: unordered");
         line("type", event.type() + ", version " + event.version());
         line("occurred", event.occurredAt().toString());
@@ -101,10 +105,20 @@ final class TableReport implements Report {
         event.waiting().ifPresent(waiting -> line("waiting", waiting(waiting)));
         event.failure().ifPresent(failure -> {
             line("attempts", "" + failure.attempts());
-            line("error", failure.kind() + ": " + failure.error());
+            line(event.hasFailed() ? "error" : "note", problem(event, failure));
         });
         details.block().ifPresent(block -> line("block", block(event, block)));
         content.ifPresent(this::content);
+    }
+
+    private void parked(EventInfo shown, ParkedEvent parked) {
+        String whose = "for the consumer " + parked.consumer() + " of the channel " + parked.channel();
+        if (parked.event().id().equals(shown.id())) {
+            line("parked", whose);
+            line("original", parked.originalId().orElse("a record without an ID"));
+        } else {
+            line("copy", parked.event().id() + " is " + Names.of(parked.event().state()) + " " + whose);
+        }
     }
 
     private static String block(EventInfo event, EventDetails.Block block) {

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.eeoutbox.internal.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.Overview;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds events that no relay reads. */
@@ -18,6 +20,8 @@ record UnreadCheck(Sql sql) {
 
     /** Five times Kafka Connect's default interval between offset commits, which cleanup waits for. */
     private static final Duration MAX_EXTERNAL_LAG = Duration.ofMinutes(5);
+
+    private static final int MAX_TYPES = 100;
 
     List<Finding> run(Overview overview) throws SQLException {
         List<Finding> findings = new ArrayList<>();
@@ -30,22 +34,35 @@ record UnreadCheck(Sql sql) {
                         about(row.getString(1)) + "Events wait for a relay of a newer release.",
                         "Upgrade the nodes that run the relay."),
                 "SELECT DISTINCT channel FROM outbox_waiting WHERE error_kind = 'newer-format'"));
+        findings.addAll(sql.list(
+                row -> Finding.warning(
+                        about(row.getString(1)) + "No deployment has taken the events of type '" + row.getString(2)
+                                + "'. Waiting: " + row.getLong(3) + ".",
+                        "Deploy the application that consumes them. If there is none, discard them, or set outbox.consumer."
+                                + row.getString(1) + ".unknown-types=skip."),
+                "SELECT channel, type, COUNT(*) FROM outbox_waiting WHERE error_kind = '" + Failed.UNKNOWN_TYPE
+                        + "' GROUP BY channel, type ORDER BY 1, 2"
+                        + sql.syntax().limit(MAX_TYPES)));
         return findings;
     }
 
     private static Optional<Finding> state(ChannelStatus channel) {
         String problem = about(channel.name()) + channel.reason();
+        Optional<String> parked = ParkingChannel.parse(channel.name()).map(UnreadCheck::restoreConsumer);
         return switch (channel.state()) {
             case UNSERVED ->
-                Optional.of(Finding.error(
-                        problem,
-                        "Configure the channel on a node that runs the relay, and list it in outbox.channels."));
+                Optional.of(
+                        Finding.error(
+                                problem,
+                                parked.orElse(
+                                        "Configure the channel on a node that runs the relay, and list it in outbox.channels.")));
             case PAUSED -> Optional.of(Finding.warning(problem, "Once the cause is gone, run 'outboxctl resume'."));
             case LAGGING ->
                 Optional.of(
                         Finding.warning(
                                 problem,
-                                "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained."));
+                                parked.orElse(
+                                        "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained.")));
             case DEGRADED ->
                 Optional.of(
                         Finding.warning(
@@ -61,6 +78,12 @@ record UnreadCheck(Sql sql) {
                         : Optional.empty();
             case OK -> Optional.empty();
         };
+    }
+
+    private static String restoreConsumer(ParkingChannel parked) {
+        return "These events are parked for the consumer '" + parked.consumer() + "'. Only a node with a relay, that"
+                + " consumer and outbox.consumer." + parked.channel() + ".on-failure=quarantine retries them. If the"
+                + " name or the setting has changed, restore it until the channel is drained, or discard the events.";
     }
 
     private List<Finding> outsideShards(String table) throws SQLException {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
+import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.ShardId;
@@ -29,6 +30,14 @@ final class AggregateActions {
         }
         if (row.get().info().state() == EventState.QUARANTINED) {
             return EventActions.republish(session, row.get());
+        }
+        if (row.get().info().waiting().orElseThrow().reason().equals(Waiting.RUNNING)) {
+            // If it were due, another node would call its consumer a second time.
+            return notDone(
+                    aggregate,
+                    id,
+                    "A consumer is processing event " + id
+                            + ". To interrupt the call, repair, skip or discard the event.");
         }
         boolean moved = session.transitions(row.get().shardId()).makeDue(id);
         String soon = session.soon(aggregate.channel());

@@ -1,9 +1,12 @@
 package org.eeoutbox.jpa.operations;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.ParkingChannel;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
@@ -13,8 +16,9 @@ import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One erasure of an aggregate, in short transactions; a second one completes an interrupted one. Neither its messages nor
- * its audit rows contain the aggregate's id, or a hash from which that could be guessed.
+ * One erasure of an aggregate, from its channel and from those of its consumers' parked events, in short transactions; a
+ * second one completes an interrupted one. Neither its messages nor its audit rows contain the aggregate's id, or a hash from
+ * which that could be guessed.
  */
 @NullMarked
 final class AggregateEraser {
@@ -26,8 +30,11 @@ final class AggregateEraser {
     private final Audit audit;
     private final Intent intent;
     private final AggregateKey aggregate;
-    private final AggregateRows rows;
-    private final Mentions mentions;
+    private final AggregateRows own;
+
+    /** Its own channel comes first, so that none of its events is parked after the copies are gone. */
+    private final List<AggregateRows> channels = new ArrayList<>();
+
     private final Map<String, Long> erased = new TreeMap<>();
 
     AggregateEraser(Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate) {
@@ -35,17 +42,21 @@ final class AggregateEraser {
         this.audit = audit;
         this.intent = intent;
         this.aggregate = aggregate;
-        this.rows = new AggregateRows(aggregate);
-        this.mentions = new Mentions(transactions, aggregate);
+        this.own = new AggregateRows(aggregate);
     }
 
     Erasure run(boolean includeUnpublished) {
         EraserRole.require(transactions);
+        String elsewhere = findChannels();
+        Mentions mentions = new Mentions(
+                transactions,
+                aggregate,
+                channels.stream().map(rows -> rows.aggregate().channel()).toList());
         Map<String, Long> found = count();
         boolean hasRows = !found.isEmpty();
         mentions.count().forEach((name, count) -> found.merge(name, count, Long::sum));
         if (found.isEmpty()) {
-            return refuse("No table has data of this aggregate. Check its channel, type and id.", found);
+            return refuse("No table has data of this aggregate. Check its channel, type and id." + elsewhere, found);
         }
         if (!includeUnpublished && UnpublishedEvents.TABLES.stream().anyMatch(found::containsKey)) {
             return refuse(
@@ -55,15 +66,20 @@ final class AggregateEraser {
         }
         boolean floorInUse = isFloorInUse();
         String success = (hasRows ? "The aggregate is erased." : ONLY_MENTIONS)
-                + (floorInUse || !found.containsKey(AggregateRows.COUNTER)
+                + (floorInUse || count(own, AggregateRows.COUNTER) == 0
                         ? ""
-                        : " If it returns, its sequence restarts at 1, so erase it in its consumers' databases too.");
+                        : " If it returns, its sequence restarts at 1, so erase it in its consumers' databases too.")
+                + elsewhere;
         if (intent.dryRun()) {
             return new Erasure(true, success, found);
         }
         record("Erasure started. Rows found: " + found);
         try {
-            erase(includeUnpublished, floorInUse);
+            for (AggregateRows rows : channels) {
+                erase(rows, includeUnpublished, floorInUse);
+            }
+            repeat(AggregateRows.INBOX, session -> own.eraseInbox(session.sql()));
+            mentions.redact().forEach((name, count) -> erased.merge(name, count, Long::sum));
             boolean done = count().isEmpty() && mentions.count().isEmpty();
             String explanation = done
                     ? success
@@ -78,10 +94,35 @@ final class AggregateEraser {
         }
     }
 
-    private void erase(boolean includeUnpublished, boolean floorInUse) {
+    /**
+     * A consumer may call the producer's channel something else, but the same type and id on another channel may also be
+     * another aggregate. So such channels are only reported, in the sentence that this returns.
+     */
+    private String findChannels() {
+        channels.add(own);
+        List<String> others = new ArrayList<>();
+        for (String name : step(session -> new ParkedCopies(session.sql()).channels())) {
+            if (name.equals(aggregate.channel())) {
+                continue;
+            }
+            AggregateRows rows = new AggregateRows(new AggregateKey(name, aggregate.type(), aggregate.id()));
+            if (ParkingChannel.parse(name).orElseThrow().isOf(aggregate.channel())) {
+                channels.add(rows);
+            } else if (count(rows, AggregateRows.COUNTER) > 0
+                    || !step(session -> rows.shards(session.sql())).isEmpty()) {
+                others.add(name);
+            }
+        }
+        return others.isEmpty()
+                ? ""
+                : " Events with this type and ID were also parked on " + String.join(", ", others)
+                        + ". If that is the same aggregate, erase it there too.";
+    }
+
+    private void erase(AggregateRows rows, boolean includeUnpublished, boolean floorInUse) {
         long last = step(session -> rows.lastSequence(session.sql()));
         for (int shard : step(session -> rows.shards(session.sql()))) {
-            eraseShard(shard, includeUnpublished);
+            eraseShard(rows.aggregate(), shard, includeUnpublished);
         }
         if (floorInUse) {
             step(session -> {
@@ -96,20 +137,18 @@ final class AggregateEraser {
         Instant now = step(session -> session.sql().now());
         repeat(AggregateRows.HISTORY, session -> {
             // A replay must not copy rows while they are deleted. The final count finds earlier copies.
-            session.lockAgainstOperators(aggregate.channel());
+            session.lockAgainstOperators(rows.aggregate().channel());
             return rows.eraseHistory(session.sql(), now);
         });
-        repeat(AggregateRows.INBOX, session -> rows.eraseInbox(session.sql()));
         repeat(AggregateRows.AUDIT, session -> rows.redactAudit(session.sql()));
-        mentions.redact().forEach((name, count) -> erased.merge(name, count, Long::sum));
     }
 
-    private void eraseShard(int shard, boolean includeUnpublished) {
+    private void eraseShard(AggregateKey key, int shard, boolean includeUnpublished) {
         UnpublishedEvents.Step step;
         do {
             step = step(session -> {
-                session.lockIfServed(new ShardId(aggregate.channel(), shard));
-                UnpublishedEvents events = new UnpublishedEvents(session.sql(), session.dialect(), aggregate, shard);
+                session.lockIfServed(new ShardId(key.channel(), shard));
+                UnpublishedEvents events = new UnpublishedEvents(session.sql(), session.dialect(), key, shard);
                 return includeUnpublished ? events.erase(AggregateRows.STEP) : events.eraseUnusedBlock();
             });
             step.rows().forEach(this::add);
@@ -126,10 +165,17 @@ final class AggregateEraser {
     private Map<String, Long> count() {
         Map<String, Long> counts = new TreeMap<>();
         for (String table : AggregateRows.TABLES) {
-            counts.put(table, step(session -> rows.count(session.sql(), table)));
+            // The inbox does not record the channel.
+            for (AggregateRows rows : table.equals(AggregateRows.INBOX) ? List.of(own) : channels) {
+                counts.merge(table, count(rows, table), Long::sum);
+            }
         }
         counts.values().removeIf(count -> count == 0);
         return counts;
+    }
+
+    private long count(AggregateRows rows, String table) {
+        return step(session -> rows.count(session.sql(), table));
     }
 
     private void repeat(String table, Transactions.Work<Integer> work) {
@@ -153,7 +199,7 @@ final class AggregateEraser {
 
     private void record(String detail) {
         AggregateKey anonymous = new AggregateKey(aggregate.channel(), aggregate.type(), AggregateRows.ERASED);
-        String reason = rows.redact(intent.reason());
+        String reason = own.redact(intent.reason());
         // Replacing a short id can make a reason too long.
         Intent redacted = Intent.because(
                 reason.length() <= Intent.MAX_REASON

@@ -57,6 +57,10 @@ final class AggregateRows {
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
+    AggregateKey aggregate() {
+        return aggregate;
+    }
+
     /** Replaces the id where it is a word of its own. */
     String redact(String text) {
         return mention.matcher(text).replaceAll(ERASED);

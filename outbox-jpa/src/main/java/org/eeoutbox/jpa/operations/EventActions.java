@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
@@ -16,7 +17,6 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.OutboxStore.Failed;
 
 /** What can be done with one event. Each first takes the shard's lock and then looks: another may have been faster. */
 final class EventActions {
@@ -123,11 +123,15 @@ final class EventActions {
             values.add(type);
             changes.add("content type " + type);
         });
-        repair.headers().ifPresent(headers -> {
+        if (repair.headers().isPresent()) {
+            Map<String, String> merged = new ParkedCopies(session.sql())
+                    .repairedHeaders(row.get().info(), repair.headers().get());
+            // Checks their size again.
+            Map<String, String> headers = Repair.headers(merged).headers().orElseThrow();
             assignments.add("headers = ?");
             values.add(Headers.toColumn(headers));
             changes.add("headers " + headers.keySet());
-        });
+        }
         if (isGivenUp(row.get())) {
             assignments.add("quarantined_at = CURRENT_TIMESTAMP");
         }
@@ -155,12 +159,9 @@ final class EventActions {
     /** It has not failed, so it is treated like the first pending event of an aggregate. */
     private static boolean isNext(EventInfo event) {
         return event.waiting()
-                        .filter(waiting ->
-                                Waiting.RESUMING.equals(waiting.reason()) || Waiting.RUNNING.equals(waiting.reason()))
+                        .filter(waiting -> Waiting.RESUMING.equals(waiting.reason()))
                         .isPresent()
-                || event.failure()
-                        .filter(failure -> failure.kind().equals(Failed.UNKNOWN_TYPE))
-                        .isPresent();
+                || (event.failure().isPresent() && !event.hasFailed());
     }
 
     private static boolean isRepairable(EventInfo event) {
@@ -196,7 +197,9 @@ final class EventActions {
     }
 
     private static Decision notQuarantined(Session session, UUID id, Optional<Row> row) throws SQLException {
-        return notDone(id, row, "Event " + id + " " + whereIs(session, id, row) + ".");
+        List<EventInfo> copies = row.isEmpty() ? new ParkedCopies(session.sql()).unpublished(id.toString()) : List.of();
+        String parked = copies.isEmpty() ? "" : " Use the ID of a parked copy: " + ParkedCopies.list(copies) + ".";
+        return notDone(id, row, "Event " + id + " " + whereIs(session, id, row) + "." + parked);
     }
 
     private static String whereIs(Session session, UUID id, Optional<Row> live) throws SQLException {

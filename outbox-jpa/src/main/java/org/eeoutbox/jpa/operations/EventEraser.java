@@ -1,53 +1,75 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
-import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.Intent;
 import org.jspecify.annotations.NullMarked;
 
-/** Deletes one event from the history. Clearing only its payload would turn a replay of it into a tombstone. */
+/**
+ * Deletes one event from the history, with the copies that were parked for its consumers. Clearing only its payload would
+ * turn a replay of it into a tombstone.
+ */
 @NullMarked
 record EventEraser(Transactions transactions, Audit audit, Intent intent) {
 
     Erasure run(UUID id) {
         EraserRole.require(transactions);
         return transactions.run("erase event " + id, intent.dryRun(), session -> {
-            Optional<Row> row = Finder.anywhere(session.sql(), id);
-            Erasure erasure =
-                    row.isEmpty() ? notFound(id) : erase(session, id, row.get().aggregate());
+            ParkedCopies copies = new ParkedCopies(session.sql());
+            List<EventInfo> events = new ArrayList<>();
+            Finder.anywhere(session.sql(), id).ifPresent(row -> events.add(row.info()));
+            events.addAll(copies.unpublished(id.toString()));
+            events.addAll(copies.published(id.toString()));
+            Erasure erasure = erase(session, id, events);
             String detail = (erasure.done() ? "" : Decision.NOTHING_DONE) + erasure.explanation();
-            audit.about(session.sql(), "erase", intent, row.map(Row::aggregate).orElse(null), id, detail);
+            audit.about(
+                    session.sql(),
+                    "erase",
+                    intent,
+                    events.isEmpty() ? null : events.get(0).aggregate(),
+                    id,
+                    detail);
             return erasure;
         });
     }
 
-    /** The lock keeps a replay from copying the event meanwhile. */
-    private static Erasure erase(Session session, UUID id, AggregateKey aggregate) throws SQLException {
+    /** The locks keep a replay from copying the events meanwhile. */
+    private static Erasure erase(Session session, UUID id, List<EventInfo> events) throws SQLException {
         Sql sql = session.sql();
-        session.lockAgainstOperators(aggregate.channel());
-        Optional<Row> live = Finder.live(sql, id);
-        if (live.isPresent()) {
-            return new Erasure(
-                    false,
-                    "Event " + id
-                            + " is unpublished or being replayed, so nothing was erased. Repair or discard it first.",
-                    Map.of(Place.of(live.get().info().state()).table(), 1L));
+        for (String channel : events.stream()
+                .map(event -> event.aggregate().channel())
+                .sorted()
+                .toList()) {
+            session.lockAgainstOperators(channel);
         }
-        long deleted =
-                sql.update("DELETE FROM outbox_published WHERE id = ? AND published_at >= ?", id, Finder.earliest(id));
+        for (EventInfo event : events) {
+            Optional<Row> live = Finder.live(sql, event.id());
+            if (live.isPresent()) {
+                return new Erasure(
+                        false,
+                        (event.id().equals(id) ? "Event " + id : "The parked copy " + ParkedCopies.list(List.of(event)))
+                                + " is unpublished or being replayed, so nothing was erased. Repair or discard it first.",
+                        Map.of(Place.of(live.get().info().state()).table(), 1L));
+            }
+        }
+        long deleted = 0;
+        for (EventInfo event : events) {
+            deleted += sql.update(
+                    "DELETE FROM outbox_published WHERE id = ? AND published_at >= ?",
+                    event.id(),
+                    Finder.earliest(event.id()));
+        }
         return deleted == 0
-                ? notFound(id)
+                ? new Erasure(false, "Event " + id + " is not in the outbox.", Map.of())
                 : new Erasure(
                         true, "Event " + id + " is erased from the history.", Map.of(AggregateRows.HISTORY, deleted));
-    }
-
-    private static Erasure notFound(UUID id) {
-        return new Erasure(false, "Event " + id + " is not in the outbox.", Map.of());
     }
 }

@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.Repair;
 
 /**
@@ -54,6 +56,11 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public Optional<EventDetails> show(UUID id) {
         return asViewer().show(id);
+    }
+
+    @Override
+    public List<ParkedEvent> parked(String id) {
+        return asViewer().parked(id);
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.Page;
+import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.Repair;
 
 /** The operations of one operator, in local transactions. */
@@ -52,6 +53,11 @@ final class JdbcOperations implements OutboxOperations {
                     : Optional.of(new EventDetails(
                             row.get().info(), Blocks.of(session.sql(), row.get().aggregate())));
         });
+    }
+
+    @Override
+    public List<ParkedEvent> parked(String id) {
+        return transactions.run("find parked events", session -> new ParkedCopies(session.sql()).find(id));
     }
 
     @Override

@@ -28,10 +28,6 @@ final class Mentions {
     private static final int PAGE = 100;
     private static final String OF_OTHERS = "aggregateid <> ?";
 
-    /** The second part finds operations that were refused because the channel or the type was misspelt. */
-    private static final String IN_AUDIT =
-            "(aggregateid IS NULL OR " + OF_OTHERS + " OR event_id IS NULL AND (channel <> ? OR aggregatetype <> ?))";
-
     /** The columns of a table that hold free text; {@code name} is its key in the counts. */
     private record Source(String name, String table, List<String> columns, String condition, List<String> parameters) {}
 
@@ -43,7 +39,8 @@ final class Mentions {
     private final Pattern mention;
     private final List<Source> sources;
 
-    Mentions(Transactions transactions, AggregateKey aggregate) {
+    /** The aggregate's own rows are on the given channels. */
+    Mentions(Transactions transactions, AggregateKey aggregate, List<String> channels) {
         this.transactions = transactions;
         this.id = aggregate.id();
         this.numeric = id.matches("\\d+");
@@ -52,11 +49,15 @@ final class Mentions {
         this.mention = Pattern.compile(
                 Pattern.quote(ERASED) + "|(?<!\\p{Alnum})" + word + "(?!\\p{Alnum})",
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
-        List<String> key = List.of(id, aggregate.channel(), aggregate.type());
+        List<String> key = new ArrayList<>(List.of(id, aggregate.type()));
+        key.addAll(channels);
+        // The last part finds operations that were refused because the channel or the type was misspelt.
+        String inAudit = "(aggregateid IS NULL OR " + OF_OTHERS + " OR event_id IS NULL AND (aggregatetype <> ?"
+                + " OR channel NOT IN (" + Sql.repeat("?", channels.size()) + ")))";
         this.sources = List.of(
                 errorsOf(Place.WAITING),
                 errorsOf(Place.QUARANTINED),
-                new Source(AUDIT, AUDIT, List.of("aggregateid", "reason", "detail"), IN_AUDIT, key));
+                new Source(AUDIT, AUDIT, List.of("aggregateid", "reason", "detail"), inAudit, key));
     }
 
     private Source errorsOf(Place place) {

@@ -23,6 +23,7 @@ import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.Overview;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +33,10 @@ record OverviewQuery(Sql sql, Instant now) {
 
     private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
-    /** An aggregate that is catching up after a block keeps its row in outbox_blocked, but is healthy. */
+    /** An aggregate that is catching up after a block, or is in a slow call, has a row in outbox_blocked but is healthy. */
     private static final String BLOCKED = "outbox_blocked b WHERE channel = ? AND held AND NOT EXISTS"
-            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason = '" + Waiting.RESUMING
-            + "') ORDER BY shard";
+            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason IN ('" + Waiting.RESUMING
+            + "', '" + Waiting.RUNNING + "')) ORDER BY shard";
 
     private record Registration(
             int shards, boolean external, @Nullable Instant pausedSince) {}
@@ -94,10 +95,36 @@ record OverviewQuery(Sql sql, Instant now) {
         if (hasOverdue(channel, registration.shards())) {
             return new Verdict(State.LAGGING, "Waiting events are more than " + MAX_LAG.toSeconds() + " s overdue.");
         }
-        return quarantined.value() + blocked.value() > 0
+        Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
+        String notes = note("Events in slow calls", kinds.get(Failed.RUNNING))
+                + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE));
+        return quarantined.value() + blocked.value() > 0 || kinds.containsKey(Failed.UNKNOWN_TYPE)
                 ? new Verdict(
-                        State.DEGRADED, "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + ".")
-                : new Verdict(State.OK, "No event is late, blocked or quarantined.");
+                        State.DEGRADED,
+                        "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + "." + notes)
+                : new Verdict(State.OK, "No event is late, blocked or quarantined." + notes);
+    }
+
+    private static String note(String label, @Nullable Long count) {
+        return count == null ? "" : " " + label + ": " + count + ".";
+    }
+
+    /** Counts by error kind, among the first events that have a due time. */
+    private Map<String, Long> scheduledKinds(String channel, int shards) throws SQLException {
+        Map<String, Long> kinds = new HashMap<>();
+        sql.forEach(
+                row -> kinds.put(row.getString(1), row.getLong(2)),
+                "SELECT error_kind, COUNT(*) FROM (SELECT error_kind FROM " + waitingIn(shards)
+                        + " AND available_at >= ?" + sql.syntax().limit(Scans.CAP)
+                        + ") w WHERE error_kind IS NOT NULL GROUP BY error_kind",
+                channel,
+                now.minus(MAX_LAG));
+        return kinds;
+    }
+
+    private static String waitingIn(int shards) {
+        String all = IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        return "outbox_waiting WHERE channel = ? AND shard IN (" + all + ")";
     }
 
     /** The audit entry may have expired. Refused pauses have a detail. */
@@ -112,9 +139,8 @@ record OverviewQuery(Sql sql, Instant now) {
     }
 
     private boolean hasOverdue(String channel, int shards) throws SQLException {
-        String all = IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
         return sql.exists(
-                "SELECT 1 FROM outbox_waiting WHERE channel = ? AND shard IN (" + all + ") AND available_at < ?"
+                "SELECT 1 FROM " + waitingIn(shards) + " AND available_at < ?"
                         + sql.syntax().limit(1),
                 channel,
                 now.minus(MAX_LAG));

@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.ShardId;
 
 /** The table of a state, and how its rows are read. All tables are called {@code e} in a statement. */
@@ -78,11 +80,18 @@ enum Place {
                 sql.instant(row, 9),
                 sql.instant(row, 12),
                 this == WAITING
-                        ? Optional.of(
-                                new EventInfo.Waiting(row.getString(16), Optional.ofNullable(sql.instant(row, 17))))
+                        ? Optional.of(new EventInfo.Waiting(reason(row), Optional.ofNullable(sql.instant(row, 17))))
                         : Optional.empty(),
                 failure(row));
         return new Row(info, row.getInt(10), row.getLong(11));
+    }
+
+    /** An event of an unknown type is stored as a retry, which relays of earlier releases understand. */
+    private static String reason(ResultSet row) throws SQLException {
+        String reason = row.getString(16);
+        return reason.equals(Waiting.RETRY) && Failed.UNKNOWN_TYPE.equals(row.getString(14))
+                ? Failed.UNKNOWN_TYPE
+                : reason;
     }
 
     private Optional<EventInfo.Failure> failure(ResultSet row) throws SQLException {

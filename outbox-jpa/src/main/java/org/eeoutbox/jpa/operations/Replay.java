@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.operations.BulkOutcome;
@@ -47,12 +48,17 @@ final class Replay {
         // What is replayed is published again: without an end this would never come to one.
         Instant start = transactions.run(
                 "read the current time", session -> session.sql().now());
+        // A consumer would get both the original and its parked copy, or an event that this application never
+        // published.
+        List<String> excluded = criteria.channel().isPresent() || criteria.id().isPresent()
+                ? List.of()
+                : transactions.run("list the channels", session -> new ParkedCopies(session.sql()).channels());
         Tally tally = new Tally();
         String position = null;
         List<Row> page;
         Instant next = start;
         do {
-            page = page(criteria, start, position);
+            page = page(criteria, excluded, start, position);
             if (!page.isEmpty()) {
                 List<Row> rows = page;
                 Instant due = next;
@@ -67,10 +73,13 @@ final class Replay {
         return tally.outcome();
     }
 
-    private List<Row> page(EventCriteria criteria, Instant start, String position) {
+    private List<Row> page(EventCriteria criteria, List<String> excluded, Instant start, String position) {
         Conditions conditions = Conditions.of(criteria).and("e.published_at <= ?", start);
         if (position != null) {
             Position.apply(conditions, Place.PUBLISHED, position);
+        }
+        if (!excluded.isEmpty()) {
+            conditions.and("e.channel NOT IN (" + Sql.repeat("?", excluded.size()) + ")", excluded.toArray());
         }
         return transactions.run("find events", session -> Finder.page(session.sql(), criteria, conditions, PAGE));
     }

@@ -257,7 +257,9 @@ public final class Transitions {
      * @return how many events were parked behind it
      */
     public Unblocked skip(AggregateKey aggregate, UUID id) throws SQLException {
-        String failure = ", attempts, COALESCE(error_kind, 'skipped'), COALESCE(error, ?)";
+        String running = "'" + Failed.RUNNING + "'";
+        String failure = ", attempts, COALESCE(NULLIF(error_kind, " + running + "), 'skipped'), CASE WHEN error_kind = "
+                + running + " THEN 'An operator skipped it during a call.' ELSE COALESCE(error, ?) END";
         quarantine(WAITING, id, ALL + failure, "An operator skipped it before it was tried.");
         BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);

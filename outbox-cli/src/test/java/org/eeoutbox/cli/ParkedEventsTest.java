@@ -1,0 +1,117 @@
+package org.eeoutbox.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.UUID;
+import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The commands in a consumer's database, which has the channel orders@billing but not orders. */
+class ParkedEventsTest {
+
+    private static final String ORIGINAL = "019aa000-0000-7000-8000-000000000001";
+    private static final UUID COPY = new UUID(3, 3);
+
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
+    private Sql sql;
+
+    @BeforeEach
+    void parkAnEvent() throws SQLException {
+        sql = Sql.verbatim(DriverManager.getConnection(url, "sa", "secret"));
+        run("schema migrate");
+        sql.update("INSERT INTO outbox_channel (channel, shards) VALUES ('orders@billing', 1)");
+        sql.update("INSERT INTO outbox_shard (channel, shard) VALUES ('orders@billing', 0)");
+        sql.update(
+                "INSERT INTO outbox_waiting (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+                        + " sequence, previous_sequence, content_type, headers, occurred_at, reason, available_at, attempts,"
+                        + " error_kind, error) VALUES ('orders@billing', 0, ?, 'order', 'ann', 'placed', 1, 1, 0,"
+                        + " 'text/plain', ?, NOW(), 'retry', DATEADD(HOUR, 1, NOW()), 1, 'Broken', 'Billing.bill: no')",
+                COPY,
+                "{\"ce.id\":\"" + ORIGINAL + "\"}");
+        sql.update(
+                "INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
+                        + " previous_sequence, held, since) VALUES ('orders@billing', 'order', 'ann', 0, ?, 1, 0, TRUE, NOW())",
+                COPY);
+    }
+
+    @AfterEach
+    void disconnect() throws SQLException {
+        sql.connection().close();
+    }
+
+    @Test
+    void showFindsTheCopyByEitherId() {
+        for (String id : new String[] {ORIGINAL, COPY.toString(), "--original-id " + ORIGINAL}) {
+            assertThat(run("show " + id).out())
+                    .contains("event      " + COPY)
+                    .contains("parked     for the consumer billing of the channel orders")
+                    .contains("original   " + ORIGINAL);
+        }
+        assertThat(run("show --output json " + ORIGINAL)
+                        .json()
+                        .getJsonObject("parked")
+                        .getString("originalId"))
+                .isEqualTo(ORIGINAL);
+        assertThat(run("show --original-id other").exitCode()).isEqualTo(1);
+        assertThat(run("show").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void everyChangeAppliesToAParkedEvent() throws SQLException {
+        assertThat(run("find --state waiting --channel orders@billing").out()).contains(COPY.toString());
+        change("pause orders@billing");
+        change("resume orders@billing");
+        change("release orders@billing order ann");
+        change("skip --yes orders@billing order ann " + COPY);
+        change("repair --yes --header ce.type=paid " + COPY);
+        assertThat(sql.strings("SELECT headers FROM outbox_quarantine"))
+                .containsExactly("{\"ce.id\":\"" + ORIGINAL + "\",\"ce.type\":\"paid\"}");
+        change("republish --yes --channel orders@billing");
+        change("discard --yes " + COPY);
+        assertThat(sql.strings("SELECT id FROM outbox_waiting UNION SELECT id FROM outbox_quarantine"))
+                .isEmpty();
+    }
+
+    @Test
+    void eraseTakesTheOriginalsChannel() throws SQLException {
+        change("erase orders order ann --include-unpublished --yes");
+        assertThat(sql.strings("SELECT channel FROM outbox_waiting UNION SELECT channel FROM outbox_blocked"))
+                .isEmpty();
+    }
+
+    @Test
+    void doctorReportsParkedEventsThatNobodyRetries() throws SQLException {
+        String fix = "outbox.consumer.orders.on-failure=quarantine";
+        assertThat(run("doctor").out()).doesNotContain(fix);
+        sql.update("UPDATE outbox_waiting SET available_at = DATEADD(HOUR, -1, NOW())");
+        assertThat(run("doctor").out()).contains("Channel 'orders@billing'", "overdue", "consumer 'billing'", fix);
+    }
+
+    @Test
+    void doctorReportsUnknownTypesButNotSlowCalls() throws SQLException {
+        sql.update("UPDATE outbox_waiting SET error_kind = 'unknown-type'");
+        assertThat(run("doctor").out()).contains("No deployment has taken the events of type 'placed'. Waiting: 1.");
+        assertThat(run("show " + COPY).out())
+                .contains("waiting    unknown-type")
+                .doesNotContain("error");
+
+        sql.update("UPDATE outbox_waiting SET reason = 'running', error_kind = 'running'");
+        assertThat(run("doctor").out()).contains("ok       unread");
+    }
+
+    private void change(String command) {
+        Answer answer = run(command + " --reason test");
+        assertThat(answer.exitCode()).as(answer.toString()).isZero();
+    }
+
+    private Answer run(String command) {
+        return InProcess.run(
+                Map.of("OUTBOX_URL", url, "OUTBOX_USER", "sa", "OUTBOX_PASSWORD", "secret"), command.split(" "));
+    }
+}

@@ -1,0 +1,147 @@
+package org.eeoutbox.jpa.operations;
+
+import static org.eeoutbox.internal.ParkingChannel.ORIGINAL_ID;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.ParkingChannel;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.Place.Row;
+import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.OutboxInspection;
+import org.eeoutbox.operations.ParkedEvent;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the events that are parked for consumers. */
+@NullMarked
+record ParkedCopies(Sql sql) {
+
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** Those that a relay has registered, and those that have events nevertheless. */
+    List<String> channels() throws SQLException {
+        Set<String> names = new TreeSet<>(sql.strings("SELECT channel FROM outbox_channel"));
+        for (Place place : Finder.LIVE) {
+            names.addAll(Scans.distinct(sql, place.table(), "channel"));
+        }
+        return names.stream()
+                .filter(name -> ParkingChannel.parse(name).isPresent())
+                .toList();
+    }
+
+    /** The parked event with this id, or else the copies of the event with this id. */
+    List<ParkedEvent> find(String id) throws SQLException {
+        Optional<UUID> uuid = uuid(id);
+        Optional<Row> own = uuid.isPresent() ? Finder.anywhere(sql, uuid.get()) : Optional.empty();
+        if (own.isPresent() && isParked(own.get().info())) {
+            EventInfo event = own.get().info();
+            return List.of(
+                    describe(event, Optional.ofNullable(headers(event.id()).get(ORIGINAL_ID))));
+        }
+        List<EventInfo> copies = unpublished(id);
+        // Showing an ordinary event must not scan the history.
+        return (copies.isEmpty() && own.isEmpty() ? published(id) : copies)
+                .stream().map(copy -> describe(copy, Optional.of(id))).toList();
+    }
+
+    List<EventInfo> unpublished(String originalId) throws SQLException {
+        return copies(originalId, Finder.LIVE);
+    }
+
+    List<EventInfo> published(String originalId) throws SQLException {
+        return copies(originalId, List.of(Place.PUBLISHED));
+    }
+
+    /** A copy's id depends on the original's source too, so the headers are searched. */
+    private List<EventInfo> copies(String originalId, List<Place> places) throws SQLException {
+        List<String> channels = channels();
+        if (channels.isEmpty()) {
+            return List.of();
+        }
+        String json = Headers.toColumn(Map.of(ORIGINAL_ID, originalId));
+        String pattern = "%" + json.substring(1, json.length() - 1).replaceAll("[!%_]", "!$0") + "%";
+        Map<UUID, EventInfo> found = new LinkedHashMap<>();
+        for (Place place : places) {
+            Conditions conditions = new Conditions()
+                    .and("e.channel IN (" + Sql.repeat("?", channels.size()) + ")", channels.toArray())
+                    .and("e.headers LIKE ? ESCAPE '!'", pattern);
+            if (place == Place.PUBLISHED) {
+                conditions.and(
+                        "e.published_at >= ?",
+                        uuid(originalId).map(Finder::earliest).orElse(Instant.EPOCH));
+            }
+            String query =
+                    place.selectList() + conditions.where() + sql.syntax().limit(OutboxInspection.MAX_PAGE);
+            sql.list(row -> place.row(sql, row).info(), query, conditions.parameters())
+                    .forEach(copy -> found.putIfAbsent(copy.id(), copy));
+        }
+        List<EventInfo> copies = new ArrayList<>(found.values());
+        copies.sort(Comparator.comparing(copy -> copy.aggregate().channel()));
+        return copies;
+    }
+
+    /**
+     * The headers to store for a repair. Without its attributes a parked event would reach no consumer method, so they stay
+     * unless the repair replaces them, or removes them by an empty value.
+     */
+    Map<String, String> repairedHeaders(EventInfo event, Map<String, String> given) throws SQLException {
+        if (!isParked(event)) {
+            return given;
+        }
+        Map<String, String> headers = new TreeMap<>(headers(event.id()));
+        headers.keySet().removeIf(name -> !ParkingChannel.isMetadata(name));
+        headers.putAll(given);
+        given.forEach((name, value) -> {
+            if (value.isEmpty() && ParkingChannel.isMetadata(name)) {
+                headers.remove(name);
+            }
+        });
+        return headers;
+    }
+
+    /** Damaged headers must not keep an operator from the event. */
+    private Map<String, String> headers(UUID id) throws SQLException {
+        Optional<String> column = Finder.content(sql, id).flatMap(EventContent::headers);
+        try {
+            return column.map(Headers::fromColumn).orElse(Map.of());
+        } catch (OutboxStoreException e) {
+            return Map.of();
+        }
+    }
+
+    private static boolean isParked(EventInfo event) {
+        return ParkingChannel.parse(event.aggregate().channel()).isPresent();
+    }
+
+    private static ParkedEvent describe(EventInfo copy, Optional<String> originalId) {
+        ParkingChannel name = ParkingChannel.parse(copy.aggregate().channel()).orElseThrow();
+        return new ParkedEvent(copy, name.channel(), name.consumer(), originalId);
+    }
+
+    private static Optional<UUID> uuid(String id) {
+        return Optional.of(id).filter(UUID_TEXT.asMatchPredicate()).map(UUID::fromString);
+    }
+
+    /** Names copies in a message. */
+    static String list(List<EventInfo> copies) {
+        return String.join(
+                ", ",
+                copies.stream()
+                        .map(copy -> copy.id() + " on " + copy.aggregate().channel())
+                        .toList());
+    }
+}

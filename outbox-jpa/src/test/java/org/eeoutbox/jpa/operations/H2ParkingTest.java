@@ -1,0 +1,26 @@
+package org.eeoutbox.jpa.operations;
+
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.AutoClose;
+
+class H2ParkingTest extends ParkingContract {
+
+    @AutoClose("dispose")
+    private static final JdbcConnectionPool POOL = JdbcConnectionPool.create("jdbc:h2:mem:parking", "sa", "");
+
+    @Override
+    DataSource owner() {
+        return POOL;
+    }
+
+    @Override
+    DataSource asEraser() {
+        return POOL;
+    }
+
+    @Override
+    DataSource as(String role) {
+        return POOL;
+    }
+}
