@@ -76,7 +76,7 @@ public final class DeliveryEngine {
                                 parked,
                                 scheduler,
                                 event -> watch ->
-                                        delivery.to(consumer, ParkedCopy.restore(event.message()), observed(watch)),
+                                        delivery.to(consumer, ParkedCopy.restore(event), observed(watch)),
                                 event -> delivery.whyUnknown(consumer, event)));
             }
         }

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.BrokerRecord;
@@ -145,8 +146,21 @@ final class ParkedCopy {
         return Utf8.canEncode(text) ? text : new String(text.getBytes(UTF_8), UTF_8);
     }
 
+    /** After an operator's skip or discard the event names no predecessor, since the inbox would wait for it. */
+    static Envelope restore(OutboxEvent row) {
+        long sequence = row.sequence().orElse(1);
+        long previous = row.previousSequence().orElse(0);
+        // A counter that starts above a floor, which is a multiple of a million, has no predecessor either.
+        boolean first = previous == 0 && sequence % 1_000_000 == 1;
+        return restore(row.message(), !first && previous < sequence - 1);
+    }
+
     /** The event as it was received, with an operator's repairs. */
     static Envelope restore(OutboxMessage message) {
+        return restore(message, false);
+    }
+
+    private static Envelope restore(OutboxMessage message, boolean afterSkip) {
         Map<String, String> attributes = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
         message.headers().forEach((name, value) -> {
@@ -160,6 +174,9 @@ final class ParkedCopy {
                 headers.put(name, value);
             }
         });
+        if (afterSkip) {
+            attributes.remove("previoussequence");
+        }
         if (!message.contentType().equals(NO_CONTENT_TYPE)) {
             attributes.put(DATA_CONTENT_TYPE, message.contentType());
             headers.putIfAbsent(CONTENT_TYPE, message.contentType());
