@@ -25,15 +25,15 @@ enum Action implements Route {
     REPLAY(
             "Replay",
             FILTERS,
-            "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them."),
+            "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them. Parked events are left out unless you filter by their channel."),
     ERASE(
             "Erase aggregate",
             AGGREGATE + " includeUnpublished",
-            "Deletes this aggregate's data from the outbox's tables. Brokers and backups keep their copies."),
+            "Deletes this aggregate's data from the outbox's tables, including what is parked for consumers. Brokers and backups keep their copies."),
     ERASE_EVENT(
             "Erase event",
             "id",
-            "Deletes this published event from the history. Brokers and backups keep their copies."),
+            "Deletes this published event from the history, with its parked copies. Brokers and backups keep their copies."),
     RESTART_SEQUENCES(
             "Restart sequences",
             "",

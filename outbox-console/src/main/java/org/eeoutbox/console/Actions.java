@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.eeoutbox.internal.ParkingChannel;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
@@ -33,7 +34,7 @@ record Actions(Backend backend) {
             new Queries(backend).requireKnownChannel(in);
         }
         return switch (action) {
-            case REVEAL -> Content.of(reveal(in.id(), intent));
+            case REVEAL -> Content.of(reveal(in.id(), intent), isParked(in.id()));
             case REPAIR -> repair(in, intent);
             case REPUBLISH -> operations.republish(in.id(), intent);
             case DISCARD -> operations.discard(in.id(), intent);
@@ -69,6 +70,14 @@ record Actions(Backend backend) {
         return backend.inspection.reveal(id, intent.reason()).orElseThrow(() -> HttpError.noEvent(id));
     }
 
+    private boolean isParked(UUID id) {
+        return backend.operations
+                .show(id)
+                .flatMap(details ->
+                        ParkingChannel.parse(details.event().aggregate().channel()))
+                .isPresent();
+    }
+
     /** Only a dry run returns the diff, which discloses the stored content and is audited for that. */
     private Repaired repair(Parameters in, Intent intent) {
         UUID id = in.id();
@@ -76,6 +85,7 @@ record Actions(Backend backend) {
                 intent.dryRun()
                         ? reveal(id, intent)
                         : backend.operations.content(id).orElseThrow(() -> HttpError.noEvent(id)),
+                isParked(id),
                 in);
         Outcome outcome = backend.operations.repair(id, edit.repair(), intent);
         return new Repaired(

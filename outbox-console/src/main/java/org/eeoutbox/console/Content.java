@@ -18,10 +18,10 @@ record Content(String contentType, String encoding, String payload, String heade
 
     private static final Pattern TEXTUAL = Pattern.compile("(?i)text/.*|.*(json|xml|yaml).*");
 
-    static Content of(EventContent stored) {
+    static Content of(EventContent stored, boolean parked) {
         String type = stored.contentType();
         Optional<byte[]> bytes = stored.payload();
-        Optional<String> text = bytes.filter(any -> isTextual(type))
+        Optional<String> text = bytes.filter(any -> isTextual(type, parked))
                 .flatMap(RequestReader::utf8)
                 .filter(CONTROL.asPredicate().negate());
         return new Content(
@@ -32,7 +32,8 @@ record Content(String contentType, String encoding, String payload, String heade
                 type.equals(AesGcmProtector.CONTENT_TYPE));
     }
 
-    static boolean isTextual(String contentType) {
-        return TEXTUAL.matcher(contentType).matches();
+    /** A record that came without a content type is parked as application/octet-stream. */
+    static boolean isTextual(String contentType, boolean parked) {
+        return TEXTUAL.matcher(contentType).matches() || (parked && contentType.equals("application/octet-stream"));
     }
 }

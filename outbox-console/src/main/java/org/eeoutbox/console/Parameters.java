@@ -56,11 +56,15 @@ record Parameters(Map<String, String> values) {
     }
 
     UUID id() {
+        return uuid().orElseThrow(() -> invalid("id", "an event's UUID"));
+    }
+
+    /** Empty if the ID is some other text. */
+    Optional<UUID> uuid() {
         var matcher = ID.matcher(required("id").strip());
-        if (!matcher.matches()) {
-            throw invalid("id", "an event's UUID");
-        }
-        return UUID.fromString(matcher.replaceFirst("$1-$2-$3-$4-$5"));
+        return matcher.matches()
+                ? Optional.of(UUID.fromString(matcher.replaceFirst("$1-$2-$3-$4-$5")))
+                : Optional.empty();
     }
 
     int limit() {

@@ -1,14 +1,18 @@
 package org.eeoutbox.console;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.ParkingChannel;
 import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.internal.SlowCall;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerInfo;
@@ -17,6 +21,7 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
+import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.QuarantineCause;
 import org.eeoutbox.operations.Timeline;
 import org.eeoutbox.spi.InboxCounts;
@@ -34,7 +39,21 @@ record Queries(Backend backend) {
 
     record Step(EventInfo event, Optional<UUID> blockedBy) {}
 
-    record Consumers(List<ConsumerInfo> inbox, Optional<String> inboxError, List<Deliveries> node) {}
+    /** {@code parked} is about the event itself; {@code copies} are the other parked events with the ID in question. */
+    record Details(
+            EventInfo event,
+            Optional<EventDetails.Block> block,
+            Optional<ParkedEvent> parked,
+            List<ParkedEvent> copies) {}
+
+    record Consumers(
+            List<ConsumerInfo> inbox,
+            Optional<String> inboxError,
+            List<Deliveries> node,
+            List<SlowCall> slowCalls,
+            List<Parked> parked) {}
+
+    record Parked(String consumer, String channel, ChannelStatus status) {}
 
     record Deliveries(String name, boolean failing, Map<String, Long> counts) {}
 
@@ -49,7 +68,7 @@ record Queries(Backend backend) {
                 }
                 yield new Page<>(page.events(), page.next());
             }
-            case EVENT -> backend.operations.show(in.id()).orElseThrow(() -> HttpError.noEvent(in.id()));
+            case EVENT -> details(in);
             case TIMELINE -> timeline(in);
             case CONSUMERS -> consumers();
             case AUDIT ->
@@ -79,6 +98,25 @@ record Queries(Backend backend) {
                         .toList());
     }
 
+    /** The ID of a received event, which need not be a UUID, leads to its first parked copy. */
+    private Details details(Parameters in) {
+        Optional<UUID> id = in.uuid();
+        List<ParkedEvent> parked = backend.operations.parked(
+                id.map(UUID::toString).orElse(in.required("id").strip()));
+        EventDetails details = id.flatMap(backend.operations::show)
+                .or(() -> parked.stream()
+                        .findFirst()
+                        .flatMap(copy -> backend.operations.show(copy.event().id())))
+                .orElseThrow(() -> HttpError.noEvent(in.id()));
+        Predicate<ParkedEvent> shown =
+                copy -> copy.event().id().equals(details.event().id());
+        return new Details(
+                details.event(),
+                details.block(),
+                parked.stream().filter(shown).findAny(),
+                parked.stream().filter(shown.negate()).toList());
+    }
+
     private History timeline(Parameters in) {
         Timeline timeline = backend.inspection.timeline(in.aggregate(), in.limit(), in.optional("cursor"));
         if (timeline.events().items().isEmpty()) {
@@ -97,10 +135,16 @@ record Queries(Backend backend) {
         List<Deliveries> node = backend.inboxes.stream()
                 .flatMap(inbox -> inbox.consumers().stream().sorted().map(name -> deliveries(inbox, name)))
                 .toList();
+        List<SlowCall> slow = backend.relay.slowCalls();
+        List<Parked> parked = new ArrayList<>();
         try {
-            return new Consumers(backend.inspection.consumers(), Optional.empty(), node);
+            for (ChannelStatus status : backend.inspection.overview().channels()) {
+                ParkingChannel.parse(status.name())
+                        .ifPresent(name -> parked.add(new Parked(name.consumer(), name.channel(), status)));
+            }
+            return new Consumers(backend.inspection.consumers(), Optional.empty(), node, slow, parked);
         } catch (OutboxStoreException e) {
-            return new Consumers(List.of(), Optional.of(HttpError.of(e).detail), node);
+            return new Consumers(List.of(), Optional.of(HttpError.of(e).detail), node, slow, parked);
         }
     }
 

@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
- * {@code text.encoded} in a URL, {@code aggregate.query}, {@code name.label}, and {@code value.is-x} as a condition.
+ * {@code text.encoded} in a URL, {@code aggregate.query}, {@code name.label}, and {@code event.failed} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -94,6 +95,8 @@ final class Templates {
                 return (value, key) -> label(value.toString());
             } else if (context instanceof AggregateKey && name.equals("query")) {
                 return (value, key) -> query((AggregateKey) value);
+            } else if (context instanceof EventInfo && name.equals("failed")) {
+                return (value, key) -> ((EventInfo) value).hasFailed();
             } else if (context instanceof Map.Entry<?, ?> && (name.equals("key") || name.equals("value"))) {
                 return (entry, key) ->
                         key.equals("key") ? ((Map.Entry<?, ?>) entry).getKey() : ((Map.Entry<?, ?>) entry).getValue();

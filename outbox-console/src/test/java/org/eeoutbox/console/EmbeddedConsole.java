@@ -17,6 +17,7 @@ import org.apache.catalina.authenticator.BasicAuthenticator;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.LoginConfig;
 import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.internal.SlowCall;
 import org.eeoutbox.spi.InboxCounts;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -83,7 +84,7 @@ abstract class EmbeddedConsole {
         servlet.backend = new Backend(
                 TABLES.database.as("operator"),
                 TABLES.database.inspectAs("operator"),
-                () -> Map.of(Tables.MARKUP, node),
+                new SlowRelay(Map.of(Tables.MARKUP, node)),
                 List.of(new FailingConsumer()));
         Context context = tomcat.addContext(path, null);
         Tomcat.addServlet(context, "console", servlet);
@@ -104,6 +105,14 @@ abstract class EmbeddedConsole {
         protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
             request.getParameter("locale");
             super.service(request, response);
+        }
+    }
+
+    private record SlowRelay(Map<String, RelayStatus.Channel> channels) implements RelayStatus {
+        @Override
+        public List<SlowCall> slowCalls() {
+            return List.of(
+                    new SlowCall(Tables.MARKUP, Tables.MARKUP, "Mailer.send", Tables.MARKUP, Duration.ofSeconds(75)));
         }
     }
 

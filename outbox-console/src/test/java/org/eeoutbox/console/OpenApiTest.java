@@ -52,6 +52,13 @@ class OpenApiTest extends EmbeddedConsole {
         assertThat(TABLES.audited()).isSubsetOf("reveal");
     }
 
+    @Test
+    void describesParkedEvents() {
+        TABLES.park("orders@billing", "a-1");
+        assertResponse("/paths/~1event/get/responses/200", VIEWER.get("api/event?id=a-1"));
+        assertResponse("/paths/~1consumers/get/responses/200", VIEWER.get("api/consumers"));
+    }
+
     private static void assertResponse(String pointer, Reply reply) {
         String type = reply.header("Content-Type").replaceFirst(";.*", "");
         assertThat(at(pointer + "/content")).as(reply.body()).containsOnlyKeys(type);

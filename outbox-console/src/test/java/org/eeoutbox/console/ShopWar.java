@@ -5,6 +5,9 @@ import com.samskivert.mustache.Mustache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.eeoutbox.console.billing.Billing;
+import org.eeoutbox.console.billing.OrderPlaced;
+import org.eeoutbox.console.billing.Orders;
 import org.eeoutbox.console.shop.FormLogin;
 import org.eeoutbox.console.shop.Ledger;
 import org.eeoutbox.console.shop.Login;
@@ -31,6 +34,33 @@ final class ShopWar {
                 directory.resolve("shop.war"), libraries, "outbox.attempts.max=1\nconsole.password=" + Client.PASSWORD);
         for (Class<?> type : List.of(
                 Shop.class, Payments.class, PaymentReceived.class, Ledger.class, Login.class, OtherUsers.class)) {
+            war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Sends orders through Kafka to a consumer that parks what it cannot bill. Uses the data source jdbc/shop. */
+    static Path withKafka(Path directory, String bootstrapServers) throws IOException {
+        War war = base(directory.resolve("shop.war"), ".*", """
+                console.password=%s
+                kafka.bootstrap.servers=%s
+                outbox.attempts.max=2
+                outbox.attempts.min-delay=10ms
+                mp.messaging.outgoing.orders-out.connector=outbox-kafka
+                mp.messaging.outgoing.orders-out.topic=orders
+                mp.messaging.incoming.orders.connector=smallrye-kafka
+                outbox.consumer.orders.on-failure=quarantine
+                outbox.inbox.billing.order=reject
+                """.formatted(Client.PASSWORD, bootstrapServers))
+                .withResource("META-INF/persistence.xml", """
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                          <persistence-unit name="shop">
+                            <jta-data-source>jdbc/shop</jta-data-source>
+                            <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+                          </persistence-unit>
+                        </persistence>
+                        """);
+        for (Class<?> type : List.of(Shop.class, Login.class, Orders.class, OrderPlaced.class, Billing.class)) {
             war.withClass(type);
         }
         return war.path();

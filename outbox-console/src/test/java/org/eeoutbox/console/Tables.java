@@ -52,6 +52,23 @@ final class Tables {
         insert("waiting", SUCCESSOR, "sequence, reason", "3, 'blocked'");
     }
 
+    /** Turns the blocked aggregate's events into parked ones. */
+    void park(String channel, String originalId) {
+        Route.names("waiting quarantine published blocked channel shard")
+                .forEach(table -> sql("UPDATE outbox_" + table + " SET channel = ?", channel));
+        sql("UPDATE outbox_quarantine SET headers = ?", JsonText.write(Map.of("ce.id", originalId, "ce.type", "paid")));
+    }
+
+    /** Lets the poison event wait instead. */
+    void postpone(String reason, String kind) {
+        sql("DELETE FROM outbox_quarantine");
+        insert(
+                "waiting",
+                POISON,
+                "sequence, reason, available_at, error_kind, error",
+                "2, '%s', DATEADD(HOUR, 1, NOW()), '%s', 'Some progress.'".formatted(reason, kind));
+    }
+
     void quarantineUnordered(int count) {
         IntStream.range(0, count).forEach(i -> quarantine(UUID.randomUUID(), "NULL"));
     }

@@ -1,0 +1,93 @@
+package org.eeoutbox.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.UUID;
+import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Parked events, slow calls, and events that wait without having failed. */
+class ConsumerPagesTest extends EmbeddedConsole {
+
+    private static final String CHANNEL = "orders@" + Tables.MARKUP;
+
+    private static Reply follow(Client client, Reply page, String text) {
+        return client.get(
+                page.html().expectFirst("main a:contains(" + text + ")").absUrl("href"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"019aa000-0000-7000-8000-000000000001", Tables.MARKUP})
+    void theOriginalsIdLeadsToTheParkedCopy(String original) {
+        TABLES.park(CHANNEL, original);
+
+        Reply page = VIEWER.get("event?" + new Parameters(Map.of("id", original)).query());
+
+        assertThat(page.text())
+                .contains("parked for the consumer " + Tables.MARKUP + " of the channel orders")
+                .contains("ID " + Tables.POISON + " Original ID " + original);
+        assertThat(VIEWER.get("event?id=" + UUID.randomUUID()).status()).isEqualTo(404);
+    }
+
+    @Test
+    void aLocalEventLinksToItsParkedCopies() {
+        TABLES.park(CHANNEL, Tables.PUBLISHED.toString());
+        TABLES.sql("UPDATE outbox_published SET channel = 'orders'");
+
+        Reply original = VIEWER.get("event?id=" + Tables.PUBLISHED);
+
+        assertThat(original.text()).contains("Parked copies").doesNotContain("Original ID");
+        assertThat(follow(VIEWER, original, "on orders").text()).contains("Original ID " + Tables.PUBLISHED);
+    }
+
+    @Test
+    void theConsumersPageShowsSlowCallsAndLeadsToParkedEvents() {
+        TABLES.park(CHANNEL, "1");
+        Reply page = OPERATOR.get("consumers");
+        assertThat(page.text()).contains("Mailer.send " + Tables.MARKUP + " 75 s");
+        assertThat(page.html().select("x-text")).isEmpty();
+
+        Reply events = follow(OPERATOR, page, "1 quarantined");
+        Reply event = OPERATOR.get(events.html().expectFirst("tbody a").absUrl("href"));
+        assertThat(OPERATOR.submit(follow(OPERATOR, event, "Skip"), REASON).text())
+                .contains("was skipped");
+        assertThat(TABLES.sql("SELECT channel FROM outbox_event")).containsExactly(CHANNEL);
+    }
+
+    @Test
+    void aRecordWithoutAContentTypeIsEditedAsTextAndHeadersEndUpAsShown() {
+        TABLES.park(CHANNEL, "1");
+        TABLES.sql("UPDATE outbox_quarantine SET content_type = 'application/octet-stream'");
+        Reply editor = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), REASON);
+        assertThat(editor.html().select("[name=payload]").val()).isEqualTo(Tables.PAYLOAD);
+
+        OPERATOR.submit(OPERATOR.submit(editor, Map.of("payload", "{}", "headers", "{\"ce.id\":\"2\"}")), Map.of());
+
+        assertThat(TABLES.poison().payload()).contains("{}".getBytes(UTF_8));
+        assertThat(TABLES.poison().headers()).contains("{\"ce.id\":\"2\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"running, running, Events in slow calls: 1", "retry, unknown-type, knows their type: 1"})
+    void aWaitWithoutAFailureDoesNotReadAsOne(String reason, String kind, String overview) {
+        TABLES.postpone(reason, kind);
+
+        assertThat(VIEWER.get("").text()).contains(overview);
+        assertThat(VIEWER.get("events?state=waiting").text())
+                .contains("waiting: " + kind)
+                .containsOnlyOnce(kind);
+        assertThat(VIEWER.get(url(Query.TIMELINE)).html().select("pre")).isEmpty();
+        Reply page = OPERATOR.get("event?id=" + Tables.POISON);
+        assertThat(page.text())
+                .contains("waiting: " + kind, "Some progress.", "has not failed", "Repair")
+                .doesNotContain("Error kind", "Attempts");
+
+        OPERATOR.submit(follow(OPERATOR, page, "Discard"), REASON);
+        assertThat(TABLES.sql("SELECT id FROM outbox_event")).containsExactly(Tables.SUCCESSOR.toString());
+    }
+}
