@@ -39,7 +39,7 @@ record UnreadCheck(Sql sql) {
                         about(row.getString(1)) + "No deployment has taken the events of type '" + row.getString(2)
                                 + "'. Waiting: " + row.getLong(3) + ".",
                         "Deploy the application that consumes them. If there is none, discard them, or set outbox.consumer."
-                                + row.getString(1) + ".unknown-types=skip."),
+                                + incoming(row.getString(1)) + ".unknown-types=skip."),
                 "SELECT channel, type, COUNT(*) FROM outbox_waiting WHERE error_kind = '" + Failed.UNKNOWN_TYPE
                         + "' GROUP BY channel, type ORDER BY 1, 2"
                         + sql.syntax().limit(MAX_TYPES)));
@@ -78,6 +78,10 @@ record UnreadCheck(Sql sql) {
                         : Optional.empty();
             case OK -> Optional.empty();
         };
+    }
+
+    private static String incoming(String channel) {
+        return ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
     }
 
     private static String restoreConsumer(ParkingChannel parked) {

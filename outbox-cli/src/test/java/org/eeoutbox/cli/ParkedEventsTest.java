@@ -96,7 +96,10 @@ class ParkedEventsTest {
     @Test
     void doctorReportsUnknownTypesButNotSlowCalls() throws SQLException {
         sql.update("UPDATE outbox_waiting SET error_kind = 'unknown-type'");
-        assertThat(run("doctor").out()).contains("No deployment has taken the events of type 'placed'. Waiting: 1.");
+        assertThat(run("doctor").out())
+                .contains(
+                        "No deployment has taken the events of type 'placed'. Waiting: 1.",
+                        "outbox.consumer.orders.unknown-types");
         assertThat(run("show " + COPY).out())
                 .contains("waiting    unknown-type")
                 .doesNotContain("error");

@@ -75,8 +75,7 @@ public final class DeliveryEngine {
                         new LocalDestination(
                                 parked,
                                 scheduler,
-                                event -> watch ->
-                                        delivery.to(consumer, ParkedCopy.restore(event), observed(watch)),
+                                event -> watch -> delivery.to(consumer, ParkedCopy.restore(event), observed(watch)),
                                 event -> delivery.whyUnknown(consumer, event)));
             }
         }

@@ -96,6 +96,20 @@ abstract class ParkingContract extends ReservationContract {
     }
 
     @Test
+    void theFirstHeadersAreFoundInEveryState() {
+        assertThat(parking.firstHeaders(HELD)).isEmpty();
+        park(BILLING, ID, "1");
+        park(BILLING, ID, "2");
+        assertThat(parking.firstHeaders(HELD)).containsEntry("ce.id", "1");
+        fail(BILLING, Optional.of(Duration.ofHours(1)));
+        assertThat(parking.firstHeaders(HELD)).containsEntry("ce.id", "1");
+        operations.release(HELD, WHY);
+        fail(BILLING, Optional.empty());
+        park(BILLING, ID, "3");
+        assertThat(parking.firstHeaders(HELD)).containsEntry("ce.id", "1");
+    }
+
+    @Test
     void skippedDiscardedAndUnorderedEventsHoldNothing() {
         UUID skipped = park(BILLING, ID, "1");
         fail(BILLING, Optional.empty());
