@@ -51,6 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What commits arrives equal at a typed consumer, or the deployment warns. */
+@SuppressWarnings("JavaUtilDate") // Applications still have it in their events.
 public class ValueTypesTest {
 
     /** A subclass declares the type of the value. */

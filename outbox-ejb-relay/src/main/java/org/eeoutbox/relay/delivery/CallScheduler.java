@@ -38,7 +38,7 @@ final class CallScheduler {
         private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
         /** Its jobs that are ready, or running and not slow. */
-        private volatile int load;
+        private final AtomicInteger load = new AtomicInteger();
 
         Job submit(Object lane, Job.Task task) {
             Job job = new Job(this, lane, task);
@@ -48,7 +48,7 @@ final class CallScheduler {
 
         /** How many more of its jobs could start now. */
         int capacity() {
-            return usableThreads - load;
+            return usableThreads - load.get();
         }
 
         /** The listener is run without the lock whenever the capacity may have grown. */
@@ -107,12 +107,12 @@ final class CallScheduler {
     }
 
     private void onReady(Job job) {
-        job.source.load = job.source.load + 1;
+        job.source.load.incrementAndGet();
         work.signal();
     }
 
     private void unload(Job job) {
-        job.source.load = job.source.load - 1;
+        job.source.load.decrementAndGet();
     }
 
     /** Interrupts the job's call, and drops the job. */

@@ -12,9 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class BlameTest {
 
-    private static final Throwable EMPTY_POOL =
-            new IllegalStateException(new SQLException("pool", new jakarta.resource.ResourceException()));
-
     @Test
     void whatAConsumerThrowsIsTheEventsFault() {
         assertThat(List.of(
@@ -35,7 +32,9 @@ class BlameTest {
 
     @Test
     void connectionFailuresAreRecognised() {
-        assertThat(List.of(EMPTY_POOL, new SQLException("refused", "08001"))).allMatch(Blame::isConnectionFailure);
+        Throwable emptyPool = new IllegalStateException(new SQLException("pool", new jakarta.resource.ResourceException()));
+
+assertThat(List.of(emptyPool, new SQLException("refused", "08001"))).allMatch(Blame::isConnectionFailure);
         assertThat(Blame.isConnectionFailure(new SQLException("duplicate", "23505")))
                 .isFalse();
     }

@@ -95,9 +95,9 @@ public record RetentionRules(List<RetentionRule> all, Instant now) {
     }
 
     /** An archive of the same class for at least the same channels is the same one, deployed under another name. */
-    boolean replaces(RetentionRule archive, RetentionRule other) {
-        return isSame(archive, other)
-                && channels(archive.application()::equals).containsAll(channels(other.application()::equals));
+    boolean replaces(RetentionRule successor, RetentionRule replaced) {
+        return isSame(successor, replaced)
+                && channels(successor.application()::equals).containsAll(channels(replaced.application()::equals));
     }
 
     /** Whether another application does the work of an archive. */

@@ -59,7 +59,7 @@ public class CallEndingsTest {
     }
 
     static volatile Ending ending;
-    static volatile int calls;
+    static final AtomicInteger CALLS = new AtomicInteger();
 
     public static class App {
 
@@ -72,7 +72,7 @@ public class CallEndingsTest {
             UserTransaction user;
 
             public CompletionStage<Void> play(Message<String> message) throws Exception {
-                Ending now = calls++ == 0 ? ending : Ending.RETURNS;
+                Ending now = CALLS.getAndIncrement() == 0 ? ending : Ending.RETURNS;
                 if (now.name().startsWith("LEAVES")) {
                     user.begin();
                 }
@@ -309,8 +309,9 @@ public class CallEndingsTest {
                     .channel("calls")
                     .json("{}")
                     .build()));
-            catchThrowable(outbox::relay);
-            catchThrowable(outbox::relay);
+            Throwable failure = catchThrowable(outbox::relay);
+outbox.relay();
+assertThat(failure == null).as(signature).isEqualTo(how == Ending.RETURNS);
             effects.put(signature, Effects.strings("SELECT name FROM effect ORDER BY name"));
         });
         if (canEnd("inboxMessageStage", how)) {
@@ -329,7 +330,7 @@ public class CallEndingsTest {
 
     private static void begin(Ending how) {
         ending = how;
-        calls = 0;
+        CALLS.set(0);
         Effects.update("DELETE FROM effect");
     }
 

@@ -119,7 +119,8 @@ public class DispatchTest {
                     Instant.EPOCH,
                     0,
                     sequence);
-            catchThrowable(() -> dispatcher.dispatch("payments", Envelope.of(event, "/shop")));
+            Throwable failure = catchThrowable(() -> dispatcher.dispatch("payments", Envelope.of(event, "/shop")));
+assertThat(failure != null).isEqualTo(type.equals("noted"));
         }
 
         assertThat(Effects.all()).containsExactly("paid 1", "paid 3", "paid 4");
