@@ -7,7 +7,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.CallOutcome;
@@ -47,11 +49,17 @@ record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bea
         CreationalContext<?> context = beans.createCreationalContext(bean);
         try {
             Object instance = beans.getReference(bean, view, context);
-            Object result = delivery.call(() -> target.invoke(instance, arguments(payload, delivery)));
+            DeliveredMessage message = new DeliveredMessage(payload, consumer.name(), outcome);
+            Object result = delivery.call(
+                    () -> target.invoke(instance, arguments(consumer.takesMessage() ? message : payload, delivery)));
             if (support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"
                         + " @Transactional."));
+            }
+            if (consumer.acksManually()) {
+                result = (result instanceof CompletionStage<?> stage ? stage : CompletableFuture.completedStage(null))
+                        .thenCompose(done -> message.responded());
             }
             outcome.end(result, consumer.signature().hasFaultTolerance("Fallback"));
         } catch (InvocationTargetException e) {
@@ -64,9 +72,7 @@ record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bea
         }
     }
 
-    private Object[] arguments(@Nullable Object payload, CurrentDelivery delivery) {
-        Object argument =
-                consumer.takesMessage() ? new DeliveredMessage(payload, consumer.name(), delivery.outcome()) : payload;
+    private Object[] arguments(@Nullable Object argument, CurrentDelivery delivery) {
         return Arrays.stream(target.getParameterTypes())
                 .map(type -> type == EventMetadata.class ? delivery.metadata() : argument)
                 .toArray();

@@ -260,16 +260,17 @@ public final class ConsumerDiscovery {
      * The marked classes that fit one of the application's injected {@code Event}s. The events of an EAR's other WARs count
      * only if those have no consumers, since they may otherwise deliver the events themselves.
      */
-    synchronized Set<Class<?>> firedClasses() {
+    synchronized List<EventKnowledge.Fired> firedClasses() {
         Set<Class<?>> injected = new HashSet<>(firedAs);
         if (!otherWarConsumes) {
             injected.addAll(firedByOtherWars);
         }
         return eventClasses.stream()
                 .filter(type -> !otherWarConsumes || !isOfAnotherWar(type))
-                .filter(type ->
-                        injected.stream().anyMatch(each -> each.isAssignableFrom(type) || type.isAssignableFrom(each)))
-                .collect(Collectors.toSet());
+                .flatMap(type -> injected.stream()
+                        .filter(each -> each.isAssignableFrom(type) || type.isAssignableFrom(each))
+                        .map(each -> new EventKnowledge.Fired(type, each)))
+                .toList();
     }
 
     synchronized List<ConsumerMethod> methodsOf(String channel) {

@@ -63,6 +63,13 @@ record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming
         return payload().getType().getName().equals(MESSAGE);
     }
 
+    /** With the inbox, the commit is the ack. */
+    boolean acksManually() {
+        return takesMessage()
+                && idempotentName().isEmpty()
+                && signature().acknowledgment().filter("MANUAL"::equals).isPresent();
+    }
+
     /** A {@code Message} that declares no payload type gets bytes. */
     Type payloadType() {
         Type type = payload().getParameterizedType();

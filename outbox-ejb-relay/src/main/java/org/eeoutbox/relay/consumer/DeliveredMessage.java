@@ -3,16 +3,18 @@ package org.eeoutbox.relay.consumer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.CallOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** What a consumer gets that takes a {@code Message}. A nack fails the delivery; success needs no ack. */
+/** What a consumer gets that takes a {@code Message}. A nack fails the delivery; success needs an ack only with {@code MANUAL}. */
 final class DeliveredMessage implements Message<Object> {
 
     private final @Nullable Object payload;
     private final String consumer;
     private final CallOutcome outcome;
+    private final CompletableFuture<Void> responded = new CompletableFuture<>();
 
     DeliveredMessage(@Nullable Object payload, String consumer, CallOutcome outcome) {
         this.payload = payload;
@@ -25,11 +27,25 @@ final class DeliveredMessage implements Message<Object> {
         return payload;
     }
 
+    /** Completes with the first ack or nack. */
+    CompletionStage<Void> responded() {
+        return responded;
+    }
+
+    @Override
+    public Supplier<CompletionStage<Void>> getAck() {
+        return () -> {
+            responded.complete(null);
+            return CompletableFuture.completedStage(null);
+        };
+    }
+
     @Override
     public CompletionStage<Void> nack(Throwable reason) {
         if (!outcome.fail(reason)) {
             ConsumerLog.LATE_NACK.log(null, consumer);
         }
+        responded.complete(null);
         return CompletableFuture.completedStage(null);
     }
 

@@ -48,7 +48,11 @@ public final class Dispatcher {
     private final Invoker invoker;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    Dispatcher(Map<String, Consumers> channels, Set<Class<?>> firedClasses, Instance<Object> beans, Config config) {
+    Dispatcher(
+            Map<String, Consumers> channels,
+            List<EventKnowledge.Fired> firedClasses,
+            Instance<Object> beans,
+            Config config) {
         if (beans.select(ConsumerSupport.class).isUnsatisfied()) {
             throw new OutboxConfigurationException("Typed consumers need outbox-jpa. Add it to the application.");
         }
@@ -91,7 +95,7 @@ public final class Dispatcher {
     /**
      * Calls each consumer that takes the event, once and on this thread, also if an earlier one has failed.
      *
-     * @throws Exception what the first failing consumer has thrown; for an encrypted event, a {@link RedactedException}
+     * @throws Exception what the first failing consumer has thrown; for an encrypted event, a {@code RedactedException}
      */
     public void dispatch(String channel, Envelope event) throws Exception {
         List<Failure> failures = new ArrayList<>();

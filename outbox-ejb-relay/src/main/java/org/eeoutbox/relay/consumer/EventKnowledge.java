@@ -2,8 +2,9 @@ package org.eeoutbox.relay.consumer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
@@ -20,21 +21,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventKnowledge {
 
-    /** A null class is one that the configuration maps. */
+    /** A marked class, and the type of an injected {@code Event} that is above or below it. */
+    record Fired(Class<?> marked, Class<?> injected) {
+
+        /** The subtypes are the names in an event's headers. */
+        boolean includes(List<String> subtypes) {
+            return (injected.isAssignableFrom(marked) || subtypes.contains(Subtypes.name(marked, injected)))
+                    && (subtypes.isEmpty() || Subtypes.exists(marked, subtypes.get(0)));
+        }
+    }
+
+    /** Without a class, it is one that the configuration maps. */
     private record Declared(
             String channel,
             String type,
             int version,
-            @Nullable Class<?> marked) {}
+            @Nullable Fired fired) {}
 
     private final List<Declared> declared = new ArrayList<>();
     private final ConsumerSupport support;
 
-    EventKnowledge(Set<Class<?>> firedClasses, Config config, ConsumerSupport support) {
+    EventKnowledge(List<Fired> firedClasses, Config config, ConsumerSupport support) {
         this.support = support;
-        for (Class<?> marked : firedClasses) {
-            Outboxed outboxed = marked.getAnnotation(Outboxed.class);
-            declared.add(new Declared(Channels.of(outboxed, config), outboxed.type(), outboxed.version(), marked));
+        for (Fired fired : firedClasses) {
+            Outboxed outboxed = fired.marked().getAnnotation(Outboxed.class);
+            declared.add(new Declared(Channels.of(outboxed, config), outboxed.type(), outboxed.version(), fired));
         }
         for (MappedEvent mapped : MappedEvent.all(config)) {
             int version = new ConfigReader(config).number(mapped.key("version"), 1, 1, Integer.MAX_VALUE);
@@ -45,12 +56,12 @@ final class EventKnowledge {
 
     boolean isOwn(OutboxEvent event) {
         OutboxMessage message = event.message();
-        String subtype = message.headers().get(Outboxed.SUBTYPE_HEADER);
+        List<String> subtypes = Subtypes.of(EventMetadata.of(Map.of(), message.headers()));
         return support.hasFired(event.channel(), message)
                 || declared.stream()
                         .anyMatch(each -> each.channel.equals(event.channel())
                                 && each.type.equals(message.type())
                                 && each.version >= message.version()
-                                && (subtype == null || each.marked == null || Subtypes.exists(each.marked, subtype)));
+                                && (each.fired == null || each.fired.includes(subtypes)));
     }
 }

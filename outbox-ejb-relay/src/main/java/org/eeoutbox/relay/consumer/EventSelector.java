@@ -69,10 +69,13 @@ public record EventSelector(List<Choice> choices) {
 
     private static List<Choice> choices(Type declared, Set<Class<?>> eventClasses, Config config) {
         Class<?> root = ConsumerMethod.raw(declared);
-        return Stream.of(Stream.of(root), eventClasses.stream(), nestmates(root))
+        return Stream.of(
+                        Stream.of(root),
+                        eventClasses.stream(),
+                        Stream.concat(Stream.of(root), eventClasses.stream()).flatMap(EventSelector::nestmates))
                 .<Class<?>>flatMap(each -> each)
-                .filter(root::isAssignableFrom)
                 .flatMap(EventSelector::withPermitted)
+                .filter(root::isAssignableFrom)
                 .distinct()
                 .flatMap(each -> choice(each == root ? declared : each, config).stream())
                 .sorted(Comparator.comparing(Choice::depth, Comparator.reverseOrder())
@@ -133,6 +136,21 @@ public record EventSelector(List<Choice> choices) {
     /** Empty if the event is not one of these. */
     public Optional<Choice> select(EventMetadata event) {
         return choices.stream().filter(choice -> choice.matches(event)).findFirst();
+    }
+
+    /** The class to read an event as if it cannot be read as its own, which the consumer has not asked for. */
+    Optional<Choice> fallback(Choice chosen, EventMetadata event) {
+        Class<?> own = ConsumerMethod.raw(chosen.javaType());
+        return choices.stream()
+                .filter(choice -> choice.matches(event))
+                .filter(choice -> {
+                    Class<?> base = ConsumerMethod.raw(choice.javaType());
+                    return base != own
+                            && base.isAssignableFrom(own)
+                            && !base.isSealed()
+                            && !Modifier.isAbstract(base.getModifiers());
+                })
+                .findFirst();
     }
 
     boolean overlaps(EventSelector other) {

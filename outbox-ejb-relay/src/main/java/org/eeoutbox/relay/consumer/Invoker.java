@@ -86,6 +86,10 @@ final class Invoker {
         try {
             return decoder.decode(event, choice.javaType(), choice.version());
         } catch (RuntimeException e) {
+            Optional<EventSelector.Choice> base = target.selector().fallback(choice, event.metadata());
+            if (base.isPresent()) {
+                return payload(target, base.get(), event);
+            }
             target.consumer().idempotentName().ifPresent(support::failed);
             throw e;
         }

@@ -32,9 +32,10 @@ class BlameTest {
 
     @Test
     void connectionFailuresAreRecognised() {
-        Throwable emptyPool = new IllegalStateException(new SQLException("pool", new jakarta.resource.ResourceException()));
+        Throwable emptyPool =
+                new IllegalStateException(new SQLException("pool", new jakarta.resource.ResourceException()));
 
-assertThat(List.of(emptyPool, new SQLException("refused", "08001"))).allMatch(Blame::isConnectionFailure);
+        assertThat(List.of(emptyPool, new SQLException("refused", "08001"))).allMatch(Blame::isConnectionFailure);
         assertThat(Blame.isConnectionFailure(new SQLException("duplicate", "23505")))
                 .isFalse();
     }

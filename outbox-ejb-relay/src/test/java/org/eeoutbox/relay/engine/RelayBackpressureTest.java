@@ -19,7 +19,6 @@ class RelayBackpressureTest extends RelayFixture {
     private final AtomicLong now = new AtomicLong();
     private final AdaptiveThrottle throttle = new AdaptiveThrottle(now::get);
     private final AtomicInteger poolChecks = new AtomicInteger();
-    
 
     private final Broker broker = new Broker();
     private final Relay relay = new Relay(

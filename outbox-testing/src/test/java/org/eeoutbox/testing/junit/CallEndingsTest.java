@@ -311,8 +311,8 @@ public class CallEndingsTest {
                     .json("{}")
                     .build()));
             Throwable failure = catchThrowable(outbox::relay);
-outbox.relay();
-assertThat(failure == null).as(signature).isEqualTo(how == Ending.RETURNS);
+            outbox.relay();
+            assertThat(failure == null).as(signature).isEqualTo(how == Ending.RETURNS);
             effects.put(signature, Effects.strings("SELECT name FROM effect ORDER BY name"));
         });
         if (canEnd("inboxMessageStage", how)) {

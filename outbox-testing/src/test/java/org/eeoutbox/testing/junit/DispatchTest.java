@@ -1,18 +1,23 @@
 package org.eeoutbox.testing.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
@@ -42,6 +47,27 @@ public class DispatchTest {
 
         public static class Issued extends CardEvent {}
 
+        /** No deserializer can create its reason. */
+        public static class BarredWithReason extends Barred {
+            public Reason reason = new Theft();
+        }
+
+        public interface Reason {}
+
+        public static class Theft implements Reason {
+            public String place = "station";
+        }
+
+        public interface Urgent {}
+
+        @Outboxed(aggregate = "card", type = "card.lost", channel = "cards")
+        public record Lost(@AggregateId String id) implements Urgent {}
+
+        public static class Stolen extends CardEvent implements Urgent {}
+
+        @Outboxed(aggregate = "job", type = "job", channel = "jobs")
+        public record Job(@AggregateId String id) {}
+
         @ConsumedEvent(type = "paid")
         public record Paid(int number) {}
 
@@ -54,6 +80,22 @@ public class DispatchTest {
             @Idempotent("cards")
             public void barred(Barred event) {
                 Effects.add(event.getClass().getSimpleName());
+            }
+
+            @Incoming("cards")
+            public void urgent(Urgent event) {
+                Effects.add("urgent " + event.getClass().getSimpleName());
+            }
+
+            @Incoming("jobs")
+            @Acknowledgment(Acknowledgment.Strategy.MANUAL)
+            public void later(Message<Job> job) {
+                Thread caller = Thread.currentThread();
+                new Thread(() -> {
+                            await().until(() -> caller.getState() == Thread.State.WAITING || !caller.isAlive());
+                            job.nack(new IOException("The work has failed."));
+                        })
+                        .start();
             }
 
             @Incoming("payments")
@@ -75,6 +117,9 @@ public class DispatchTest {
 
     @Inject
     Event<App.CardEvent> cards;
+
+    @Inject
+    Event<App.Job> jobs;
 
     @Inject
     @Any
@@ -99,6 +144,30 @@ public class DispatchTest {
         assertThat(Effects.all()).containsExactly("Barred", "BarredForFraud", "Barred", "BarredForFraud");
     }
 
+    @Test
+    void aSubclassThatCannotBeReadArrivesAsTheConsumersClass() {
+        outbox.inTransaction(() -> cards.fire(new App.BarredWithReason()));
+        outbox.relay();
+
+        assertThat(Effects.all()).containsExactly("Barred");
+    }
+
+    @Test
+    void aConsumerOfAnInterfaceGetsUnmarkedImplementationsToo() {
+        outbox.inTransaction(() -> cards.fire(new App.Stolen()));
+        outbox.relay();
+
+        assertThat(Effects.all()).containsExactly("urgent Stolen");
+    }
+
+    @Test
+    void aManualAckIsAwaited() {
+        outbox.inTransaction(() -> jobs.fire(new App.Job("1")));
+
+        assertThatThrownBy(outbox::relay).hasRootCauseMessage("The work has failed.");
+        assertThat(outbox.pending()).hasSize(1);
+    }
+
     /** Each event is dispatched once and then dropped, as with on-failure=skip. */
     @Test
     void oneConsumersFailureMakesNoGapForAnother() {
@@ -120,7 +189,7 @@ public class DispatchTest {
                     0,
                     sequence);
             Throwable failure = catchThrowable(() -> dispatcher.dispatch("payments", Envelope.of(event, "/shop")));
-assertThat(failure != null).isEqualTo(type.equals("noted"));
+            assertThat(failure != null).isEqualTo(type.equals("noted"));
         }
 
         assertThat(Effects.all()).containsExactly("paid 1", "paid 3", "paid 4");

@@ -34,8 +34,22 @@ public class UnknownEventsTest {
         @Outboxed(aggregate = "order", type = "placed", channel = "skipping")
         public record Other(@AggregateId String id) {}
 
+        /** A shared hierarchy, of which this application fires one class. */
+        @Outboxed(aggregate = "order", type = "card", channel = "orders")
+        public static class CardEvent {
+            @AggregateId
+            public String id = "1";
+        }
+
+        public static class Barred extends CardEvent {}
+
+        public static class Issued extends CardEvent {}
+
         @ApplicationScoped
         public static class Consumers {
+            @Inject
+            Event<Barred> barred;
+
             @Inject
             Event<Placed> placed;
 
@@ -82,6 +96,14 @@ public class UnknownEventsTest {
         store("orders", "newer version", "type = 'placed', schema_version = 2");
         store("orders", "newer subtype", "type = 'viewed', headers = '{\"outbox_subtype\":\"Twice\"}'");
         store("orders", "shared class", "type = 'shipped'");
+        store(
+                "orders",
+                "shared hierarchy",
+                "type = 'card', headers = '{\"outbox_subtype\":\"UnknownEventsTest.App.Issued\"}'");
+        store(
+                "orders",
+                "own subtype",
+                "type = 'card', headers = '{\"outbox_subtype\":\"UnknownEventsTest.App.Barred\"}'");
         store("orders", "own", "type = 'viewed'");
         store("orders", "own", "type = 'appended'");
         store("orders", "own", "type = 'placed'");
@@ -99,10 +121,15 @@ public class UnknownEventsTest {
                     .untilAsserted(() -> assertThat(
                                     Effects.strings(
                                             "SELECT aggregateid FROM outbox_waiting WHERE error_kind = 'unknown-type' AND attempts = 0"))
-                            .containsExactlyInAnyOrder("newer type", "newer version", "newer subtype", "shared class"));
+                            .containsExactlyInAnyOrder(
+                                    "newer type",
+                                    "newer version",
+                                    "newer subtype",
+                                    "shared class",
+                                    "shared hierarchy"));
             assertThat(Effects.all()).containsExactly("own");
             assertThat(Effects.strings("SELECT aggregateid FROM outbox_published"))
-                    .containsExactlyInAnyOrder("own", "own", "own", "skip");
+                    .containsExactlyInAnyOrder("own", "own", "own", "own subtype", "skip");
 
             // As if the new version had been deployed.
             Effects.update(
