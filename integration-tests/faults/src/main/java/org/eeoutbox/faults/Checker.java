@@ -40,6 +40,15 @@ final class Checker {
         return new Checker(history).check();
     }
 
+    /** Without a broker there are no deliveries to compare; {@link EffectChecker} takes their place. */
+    static Verdict checkLocal(History history) {
+        Checker checker = new Checker(history);
+        history.writes().forEach(checker::resolve);
+        history.leftOver()
+                .forEach((key, table) -> checker.findings.add(new Finding(Kind.LOST, key + " remains in " + table)));
+        return new Verdict(checker.committed.size(), 0, 0, 0, checker.findings);
+    }
+
     private Verdict check() {
         history.writes().forEach(this::resolve);
         history.decisions().forEach(this::note);

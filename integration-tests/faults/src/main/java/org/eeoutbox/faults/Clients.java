@@ -71,7 +71,7 @@ final class Clients {
         }
     }
 
-    private Answer ask(Request request, URI node) {
+    Answer ask(Request request, URI node) {
         HttpRequest post = HttpRequest.newBuilder(node)
                 .timeout(PATIENCE)
                 .header("Content-Type", "application/json")

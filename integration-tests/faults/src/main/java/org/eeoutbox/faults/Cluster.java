@@ -41,6 +41,8 @@ final class Cluster implements AutoCloseable {
     private DatabaseServer database;
     private final Map<String, String> connectors = new HashMap<>();
     private Broker broker;
+    private Consumers consumers = Consumers.NONE;
+    private Downstream downstream;
 
     /**
      * A cluster that does not run yet.
@@ -62,10 +64,22 @@ final class Cluster implements AutoCloseable {
         TOPICS.forEach(topic -> connectors.put("mp.messaging.outgoing." + topic + ".connector", connector));
     }
 
+    /** Configures the misbehaving consumers that the application contains. Call it before {@link #start}. */
+    void consumeWith(Consumers settings) {
+        consumers = settings;
+    }
+
+    /** Starts without a broker. */
+    void startLocal(DatabaseProduct product) throws SQLException {
+        Map<String, String> properties = prepare(product);
+        for (int i = 1; i <= size; i++) {
+            addNode(i, null).start(properties);
+        }
+        nodes.forEach(Node::awaitReady);
+    }
+
     void start(DatabaseProduct product, BrokerKind kind) throws SQLException {
-        database = opened(startDatabase(product));
-        new Schema(dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
-        new Tables(dataSource()).create();
+        Map<String, String> common = prepare(product);
         List<Proxy> ways = new ArrayList<>();
         BrokerOptions.ProxyStarter startProxy = port -> {
             Proxy proxy = opened(new Proxy(port));
@@ -76,21 +90,49 @@ final class Cluster implements AutoCloseable {
                 kind.start(new BrokerOptions(directory, PARTITIONS, true, Collections.nCopies(size, startProxy))));
         // Only SmallRye's Kafka connector can pass a ConsumerRecord.
         String consumer = kind == BrokerKind.KAFKA ? "entries" : "typed-entries";
-        Channels channels = new Channels(TOPICS, chained ? Map.of(consumer, Workload.LEDGER) : Map.of());
+        Map<String, String> incoming = new HashMap<>(chained ? Map.of(consumer, Workload.LEDGER) : Map.of());
+        if (consumers.areDeployed()) {
+            incoming.put(Consumers.LOOPBACK, Workload.LEDGER);
+            common.putAll(kind == BrokerKind.KAFKA ? Consumers.kafkaProperties() : Map.of());
+        }
+        Channels channels = new Channels(TOPICS, incoming);
         broker.create(channels);
         for (int i = 1; i <= size; i++) {
-            Proxy toDatabase = opened(new Proxy(database.port()));
-            nodes.add(opened(
-                    new Node(i, directory.resolve("node-" + i), application, database, toDatabase, ways.get(i - 1))));
+            addNode(i, ways.get(i - 1));
         }
         for (Node node : nodes) {
             Map<String, String> properties =
                     new HashMap<>(broker.properties(channels, node.broker().port()));
             properties.put("mp.messaging.incoming." + consumer + ".enabled", Boolean.toString(chained));
             properties.putAll(connectors);
+            properties.putAll(common);
             node.start(properties);
         }
         nodes.forEach(Node::awaitReady);
+    }
+
+    /** Starts the database and what the consumers need, and returns the consumers' system properties. */
+    private Map<String, String> prepare(DatabaseProduct product) throws SQLException {
+        database = opened(startDatabase(product));
+        new Schema(dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        new Tables(dataSource()).create();
+        if (!consumers.areDeployed()) {
+            return Map.of();
+        }
+        new EffectTable(dataSource()).create();
+        if (hasParkingOutages()) {
+            new ParkingOutages(dataSource()).install();
+        }
+        downstream = opened(new Downstream());
+        return consumers.properties(downstream.port());
+    }
+
+    private Node addNode(int number, Proxy toBroker) {
+        Proxy toDatabase = opened(new Proxy(database.port()));
+        Node node = opened(
+                new Node(number, directory.resolve("node-" + number), application, database, toDatabase, toBroker));
+        nodes.add(node);
+        return node;
     }
 
     private DatabaseServer startDatabase(DatabaseProduct product) {
@@ -108,6 +150,18 @@ final class Cluster implements AutoCloseable {
 
     boolean isChained() {
         return chained;
+    }
+
+    Consumers consumers() {
+        return consumers;
+    }
+
+    Downstream downstream() {
+        return downstream;
+    }
+
+    boolean hasParkingOutages() {
+        return consumers.parkEvents() && database.product() == DatabaseProduct.POSTGRESQL;
     }
 
     DataSource dataSource() {
@@ -136,7 +190,7 @@ final class Cluster implements AutoCloseable {
     }
 
     TopicReader reader() {
-        return new TopicReader(broker.reader(TOPICS));
+        return new TopicReader(broker == null ? new NoMessages() : broker.reader(TOPICS));
     }
 
     /** Stops everything, the last started first. */

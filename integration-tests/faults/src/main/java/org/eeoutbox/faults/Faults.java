@@ -48,8 +48,14 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--db", defaultValue = "postgresql", description = "The database: postgresql, mariadb, mysql.")
     private String db;
 
-    @Option(names = "--broker", defaultValue = "kafka", description = "The broker: kafka, jms, rabbitmq.")
-    private BrokerKind broker;
+    @Option(names = "--broker", defaultValue = "kafka", description = "The broker: kafka, jms, rabbitmq, local.")
+    private String broker;
+
+    @Option(names = "--concurrency", description = "The concurrency of the misbehaving consumers.")
+    private Integer concurrency;
+
+    @Option(names = "--on-failure", description = "Their failure policy: retry, quarantine.")
+    private String onFailure;
 
     @Option(names = "--connector", description = "The connector that publishes to Kafka: smallrye-kafka, outbox-kafka.")
     private String connector;
@@ -78,9 +84,7 @@ public final class Faults implements Callable<Integer> {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new Faults())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler((e, rest) -> refuse(e.getMessage()));
+        return new CommandLine(new Faults()).setParameterExceptionHandler((e, rest) -> refuse(e.getMessage()));
     }
 
     /** Prints the plans, or carries them out. */
@@ -92,18 +96,53 @@ public final class Faults implements Callable<Integer> {
         if (!relay.equals("polling") && !relay.equals("cdc")) {
             throw new ParameterException(spec.commandLine(), "--relay takes polling or cdc, not '" + relay + "'");
         }
-        if (connector != null && (broker != BrokerKind.KAFKA || !connector.matches("(smallrye|outbox)-kafka"))) {
+        broker = broker.toLowerCase(Locale.ROOT);
+        if (!broker.matches("kafka|jms|rabbitmq|local")) {
+            throw new ParameterException(
+                    spec.commandLine(), "--broker takes kafka, jms, rabbitmq or local, not '" + broker + "'");
+        }
+        if (connector != null && (!broker.equals("kafka") || !connector.matches("(smallrye|outbox)-kafka"))) {
             throw new ParameterException(
                     spec.commandLine(), "--connector takes smallrye-kafka or outbox-kafka, and needs --broker kafka");
         }
         DatabaseProduct database = database();
+        Consumers consumers = consumers();
         if (plan) {
             for (int i = 0; i < runs; i++) {
-                System.out.println(Plan.of(seed + i, nodes));
+                System.out.println(plan(seed + i));
             }
             return 0;
         }
-        return carryOut(database) ? 0 : 1;
+        return carryOut(database, consumers) ? 0 : 1;
+    }
+
+    private Consumers consumers() {
+        if (concurrency != null && (concurrency < 1 || concurrency > 256)) {
+            throw new ParameterException(spec.commandLine(), "--concurrency takes a number from 1 to 256");
+        }
+        if (onFailure != null && !onFailure.matches("retry|quarantine")) {
+            throw new ParameterException(
+                    spec.commandLine(), "--on-failure takes retry or quarantine, not '" + onFailure + "'");
+        }
+        Consumers consumers = new Consumers(isLocal(), concurrency, onFailure);
+        if (soak != null && consumers.areDeployed()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--soak has no consumers: omit --broker local, --concurrency and --on-failure");
+        }
+        return consumers;
+    }
+
+    private boolean isLocal() {
+        return broker.equals("local");
+    }
+
+    private BrokerKind brokerKind() {
+        return BrokerKind.valueOf(broker.toUpperCase(Locale.ROOT));
+    }
+
+    private Plan plan(long oneSeed) {
+        Plan planned = Plan.of(oneSeed, nodes);
+        return isLocal() ? planned.withoutBroker() : planned;
     }
 
     private DatabaseProduct database() {
@@ -119,23 +158,30 @@ public final class Faults implements Callable<Integer> {
         return database;
     }
 
-    private boolean carryOut(DatabaseProduct database) throws SQLException, InterruptedException, IOException {
+    private boolean carryOut(DatabaseProduct database, Consumers consumers)
+            throws SQLException, InterruptedException, IOException {
         Files.createDirectories(directory);
-        Path deployed = broker.withConnector(war, directory);
+        Path selected = consumers.select(war, directory);
+        Path deployed = isLocal() ? selected : brokerKind().withConnector(selected, directory);
         Cluster cluster = new Cluster(
                 directory,
                 relay.equals("cdc")
                         ? Application.followingTheLog(deployed, adapter, directory)
                         : Application.polling(deployed),
                 nodes,
-                soak == null);
+                soak == null && !isLocal());
         // The one place that stops everything: at the end, at Ctrl-C and at SIGTERM alike.
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-cluster"));
         System.err.println("Logs: " + directory);
         if (connector != null) {
             cluster.publishThrough(connector);
         }
-        cluster.start(database, broker);
+        cluster.consumeWith(consumers);
+        if (isLocal()) {
+            cluster.startLocal(database);
+        } else {
+            cluster.start(database, brokerKind());
+        }
         try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(directory.resolve("faults.log")), true);
                 TopicReader reader = cluster.reader()) {
             return soak == null ? runs(cluster, reader, log) : soak(cluster, reader);
@@ -144,7 +190,9 @@ public final class Faults implements Callable<Integer> {
 
     private boolean runs(Cluster cluster, TopicReader reader, PrintWriter log)
             throws SQLException, InterruptedException {
-        Run run = new Run(cluster, reader, directory, Run.Load.dense(rate == null ? RATE : rate));
+        int perSecond = rate == null ? RATE : rate;
+        Run run =
+                new Run(cluster, reader, directory, isLocal() ? Run.Load.local(perSecond) : Run.Load.dense(perSecond));
         Verdict all = Verdict.NOTHING;
         for (int i = 0; i < runs; i++) {
             all = all.plus(one(run, seed + i, log));
@@ -166,7 +214,7 @@ public final class Faults implements Callable<Integer> {
 
     private Verdict one(Run run, long oneSeed, PrintWriter log) throws SQLException, InterruptedException {
         long begun = System.nanoTime();
-        Plan one = Plan.of(oneSeed, nodes);
+        Plan one = plan(oneSeed);
         log.println("seed " + oneSeed);
         Verdict verdict = run.carryOut(one, "s" + oneSeed + "-", log::println);
         String line = String.format(

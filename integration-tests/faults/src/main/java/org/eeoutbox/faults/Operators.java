@@ -26,6 +26,7 @@ final class Operators {
     private final Tables tables;
     private final OutboxOperations operations;
     private final String run;
+    private final Consumers consumers;
     private final SplittableRandom random;
     private final Map<UUID, GivenUp> seen = new HashMap<>();
     private final Thread thread = new Thread(this::work, "operators");
@@ -33,10 +34,11 @@ final class Operators {
     private volatile boolean stopped;
     private volatile boolean finishing;
 
-    Operators(Tables tables, OperationsDatabase operations, String run, long seed) {
+    Operators(Tables tables, OperationsDatabase operations, String run, long seed, Consumers consumers) {
         this.tables = tables;
         this.operations = operations.as("operator-" + run);
         this.run = run;
+        this.consumers = consumers;
         this.random = new SplittableRandom(seed);
     }
 
@@ -72,6 +74,9 @@ final class Operators {
         while (!stopped) {
             try {
                 for (GivenUp event : tables.givenUp(run)) {
+                    if (consumers.serve(event.aggregate().channel())) {
+                        continue;
+                    }
                     seen.put(event.id(), event);
                     held = held == null ? event.id() : held;
                     if (finishing || !event.id().equals(held)) {

@@ -39,6 +39,23 @@ record Plan(long seed, Duration length, List<Fault> faults) {
         return new Plan(seed, LENGTH, List.copyOf(faults));
     }
 
+    /** The same plan for local delivery: what would hit the broker hits the database. */
+    Plan withoutBroker() {
+        return new Plan(seed, length, faults.stream().map(Plan::withoutBroker).toList());
+    }
+
+    private static Fault withoutBroker(Fault fault) {
+        Kind kind =
+                switch (fault.kind()) {
+                    case STOP_BROKER, KILL_BROKER -> Kind.TERMINATE_SESSIONS;
+                    case CUT_BROKER -> Kind.CUT_DATABASE;
+                    case SLOW_BROKER -> Kind.SLOW_DATABASE;
+                    case HALF_OPEN_BROKER -> Kind.HALF_OPEN_DATABASE;
+                    default -> fault.kind();
+                };
+        return new Fault(fault.at(), kind, fault.node(), kind.isInstant() ? Duration.ZERO : fault.length());
+    }
+
     private static Fault fault(SplittableRandom random, int nodes) {
         Kind kind = kind(random);
         long at = FIRST_MILLIS + random.nextLong(LAST_MILLIS - FIRST_MILLIS);

@@ -37,6 +37,9 @@ final class Run {
     private final Tables tables;
     private final Sessions sessions;
 
+    /** Of the current run; null unless the misbehaving consumers are deployed. */
+    private ConsumerRun consumers;
+
     /**
      * What clients do.
      *
@@ -51,6 +54,11 @@ final class Run {
         /** Accounts that are fought for, and many events to decide about. */
         static Load dense(int rate) {
             return new Load(rate, 16, 24, 8_000, Duration.ofSeconds(5));
+        }
+
+        /** The same without a broker, where no event is too large. */
+        static Load local(int rate) {
+            return new Load(rate, 16, 24, 0, Duration.ofSeconds(5));
         }
     }
 
@@ -93,32 +101,36 @@ final class Run {
                 .toList();
         tables.open(accounts);
         Clients clients = clients(plan.seed(), name, accounts);
-        Operators operators = new Operators(
-                tables,
-                new OperationsDatabase(
-                        cluster.dataSource(),
-                        new Schema(cluster.dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT)),
-                name,
-                plan.seed());
+        OperationsDatabase operations = new OperationsDatabase(
+                cluster.dataSource(), new Schema(cluster.dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT));
+        Operators operators = new Operators(tables, operations, name, plan.seed(), cluster.consumers());
+        consumers = cluster.consumers().areDeployed()
+                ? new ConsumerRun(cluster, plan, name, operations.as("on-call-" + name))
+                : null;
         boolean calm;
         List<Write> writes;
         try (Cleaner cleaner = new Cleaner(cluster.dataSource(), load.history())) {
             long begun = System.nanoTime();
             cleaner.start();
             operators.start();
+            if (consumers != null) {
+                consumers.start();
+            }
             clients.start();
             disturbance.happen();
             Thread.sleep(Math.max(0, plan.length().toMillis() - (System.nanoTime() - begun) / 1_000_000));
-            writes = clients.stop();
+            writes = new ArrayList<>(clients.stop());
             operators.finish();
+            if (consumers != null) {
+                consumers.finish();
+            }
             calm = awaitCalm(name);
         }
-        History history = history(name, writes, operators.stop());
-        Verdict verdict = Checker.check(history);
-        if (cluster.isChained()) {
-            verdict = verdict.plus(
-                    Chain.check(arrived(name, Workload.LEDGER), tables.effects(name), arrived(name, Workload.COPIES)));
+        if (consumers != null) {
+            writes.addAll(consumers.stop());
         }
+        History history = history(name, writes, operators.stop());
+        Verdict verdict = check(name, history);
         if (!verdict.good() || !calm) {
             writeDown(plan, name, history, verdict);
         }
@@ -128,6 +140,15 @@ final class Run {
                     "Timed out waiting for the outbox and the consumers to drain after seed " + plan.seed());
         }
         return verdict;
+    }
+
+    private Verdict check(String name, History history) throws SQLException {
+        Verdict verdict = cluster.consumers().local() ? Checker.checkLocal(history) : Checker.check(history);
+        if (cluster.isChained()) {
+            verdict = verdict.plus(
+                    Chain.check(arrived(name, Workload.LEDGER), tables.effects(name), arrived(name, Workload.COPIES)));
+        }
+        return consumers == null ? verdict : verdict.plus(consumers.check(history));
     }
 
     private Clients clients(long seed, String name, List<String> accounts) {
@@ -164,7 +185,8 @@ final class Run {
         return sessions.openTransactions() == 0
                 && tables.live(name) == 0
                 && tables.held(name) == 0
-                && (!cluster.isChained() || isConsumed(name));
+                && (!cluster.isChained() || isConsumed(name))
+                && (consumers == null || consumers.hasConsumed(reader.of(name)));
     }
 
     private boolean isConsumed(String name) throws SQLException {
@@ -196,6 +218,9 @@ final class Run {
     private void writeDown(Plan plan, String name, History history, Verdict verdict) throws SQLException {
         Path file = directory.resolve("history-" + plan.seed() + ".txt");
         List<String> tail = new ArrayList<>(tables.describe(name));
+        if (consumers != null) {
+            tail.addAll(consumers.describe());
+        }
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
             out.println(plan);
             out.println(verdict.counts());

@@ -1,7 +1,10 @@
 package org.eeoutbox.faults;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a checker has found.
@@ -11,8 +14,10 @@ import java.util.List;
  * @param stale those of them that came after a newer event of their stream
  * @param effects how many events a consumer has processed
  * @param findings what must not be
+ * @param exercised how often consumers misbehaved in each way, and what their operator did; empty without them
  */
-record Verdict(int events, int duplicates, int stale, int effects, List<Finding> findings) {
+record Verdict(
+        int events, int duplicates, int stale, int effects, List<Finding> findings, Map<String, Integer> exercised) {
 
     static final Verdict NOTHING = new Verdict(0, 0, 0, 0, List.of());
 
@@ -31,7 +36,9 @@ record Verdict(int events, int duplicates, int stale, int effects, List<Finding>
         /** Its consumer has done it more than once. */
         EFFECT_REPEATED,
         /** Its consumer has done it in another order than the events came in. */
-        EFFECT_MISORDERED
+        EFFECT_MISORDERED,
+        /** While it hung or failed, healthy aggregates did not take effect. */
+        STALLED
     }
 
     /**
@@ -44,6 +51,11 @@ record Verdict(int events, int duplicates, int stale, int effects, List<Finding>
 
     Verdict {
         findings = List.copyOf(findings);
+        exercised = Collections.unmodifiableMap(new LinkedHashMap<>(exercised));
+    }
+
+    Verdict(int events, int duplicates, int stale, int effects, List<Finding> findings) {
+        this(events, duplicates, stale, effects, findings, Map.of());
     }
 
     boolean good() {
@@ -57,12 +69,15 @@ record Verdict(int events, int duplicates, int stale, int effects, List<Finding>
     Verdict plus(Verdict other) {
         List<Finding> all = new ArrayList<>(findings);
         all.addAll(other.findings);
+        Map<String, Integer> sums = new LinkedHashMap<>(exercised);
+        other.exercised.forEach((what, count) -> sums.merge(what, count, Integer::sum));
         return new Verdict(
                 events + other.events,
                 duplicates + other.duplicates,
                 stale + other.stale,
                 effects + other.effects,
-                all);
+                all,
+                sums);
     }
 
     /** The counts in one line. */
@@ -71,6 +86,13 @@ record Verdict(int events, int duplicates, int stale, int effects, List<Finding>
                 + count(Kind.MISORDERED) + " quarantined-by-outage=" + count(Kind.QUARANTINED_BY_OUTAGE)
                 + " duplicates=" + duplicates + " stale-after-newer=" + stale + " effects=" + effects
                 + " effects-lost=" + count(Kind.EFFECT_LOST) + " effects-repeated=" + count(Kind.EFFECT_REPEATED)
-                + " effects-misordered=" + count(Kind.EFFECT_MISORDERED);
+                + " effects-misordered=" + count(Kind.EFFECT_MISORDERED) + consumerCounts();
+    }
+
+    private String consumerCounts() {
+        StringBuilder counts = new StringBuilder(exercised.isEmpty() ? "" : " stalled=" + count(Kind.STALLED));
+        exercised.forEach(
+                (what, count) -> counts.append(' ').append(what).append('=').append(count));
+        return counts.toString();
     }
 }

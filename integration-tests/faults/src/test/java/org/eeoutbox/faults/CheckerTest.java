@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.eeoutbox.faults.Decision.Action;
+import org.eeoutbox.faults.EffectChecker.Due;
 import org.eeoutbox.faults.Verdict.Finding;
 import org.eeoutbox.faults.Verdict.Kind;
 import org.eeoutbox.faults.Write.Answer;
@@ -255,6 +256,48 @@ class CheckerTest {
                         + " effects=0 effects-lost=0 effects-repeated=0 effects-misordered=0");
     }
 
+    @Test
+    void withoutABrokerCommitsAndLeftoversAreChecked() {
+        Event kept = committed(1, ALICE, true, false);
+        Event gone = committed(2, ALICE, true, false);
+        assertThat(Checker.checkLocal(history()).findings()).isEmpty();
+        stored.remove(gone.key());
+        leftOver.put(kept.key(), "outbox_waiting");
+        assertThat(Checker.checkLocal(history()).findings())
+                .extracting(Finding::kind)
+                .containsExactly(Kind.LOST, Kind.LOST);
+    }
+
+    @Test
+    void localConsumersAreDueTheCommittedEventsInCommitOrder() {
+        committed(3, ALICE, true, false);
+        committed(2, NOTES, true, false);
+        committed(1, ALICE, false, false);
+        stored.remove(committed(4, ALICE, true, false).key());
+        assertThat(ConsumerRun.dueLocally(history()))
+                .containsExactly(
+                        new Due("billing", "alice", "event-1", false),
+                        new Due("shipping", "alice", "event-1", false),
+                        new Due("archive", "alice", "event-2", true),
+                        new Due("billing", "alice", "event-3", true),
+                        new Due("shipping", "alice", "event-3", true));
+    }
+
+    @Test
+    void aBrokersConsumersAreDueTheFirstDeliveriesOfTheLedger() {
+        Event first = committed(1, ALICE, true, false);
+        deliver(first);
+        deliver(committed(2, NOTES, true, false));
+        deliver(committed(3, ALICE, false, false));
+        deliver(first);
+        assertThat(ConsumerRun.dueFromBroker(deliveries))
+                .containsExactly(
+                        new Due("billing", "alice", "event-1", true),
+                        new Due("shipping", "alice", "event-1", true),
+                        new Due("billing", "alice", "event-3", false),
+                        new Due("shipping", "alice", "event-3", false));
+    }
+
     /** Streams with ordered and unordered events, some transactions without an answer, some duplicates. */
     private List<String> good(Random random) {
         List<Event> events = new ArrayList<>();
@@ -313,8 +356,11 @@ class CheckerTest {
     }
 
     private Verdict verdict() {
-        return Checker.check(
-                new History(writes, stored, deliveries, decisions, givenUp, leftOver, Set.of(NOTES.channel())));
+        return Checker.check(history());
+    }
+
+    private History history() {
+        return new History(writes, stored, deliveries, decisions, givenUp, leftOver, Set.of(NOTES.channel()));
     }
 
     private List<Kind> kinds() {

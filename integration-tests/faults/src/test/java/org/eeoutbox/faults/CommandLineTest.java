@@ -10,7 +10,10 @@ class CommandLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --broker mqtt           | --broker takes kafka, jms or rabbitmq, not 'mqtt'
+            --broker mqtt           | --broker takes kafka, jms, rabbitmq or local, not 'mqtt'
+            --concurrency 0         | --concurrency takes a number from 1 to 256
+            --on-failure skip       | --on-failure takes retry or quarantine, not 'skip'
+            --soak 1m --broker local | --soak has no consumers
             --db oracle             | --db takes postgresql, mariadb or mysql, not 'oracle'
             --db                    | --db needs a value
             --db mysql --relay cdc  | --relay cdc needs PostgreSQL

@@ -43,7 +43,8 @@ class FaultsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        polling = Application.polling(Path.of(System.getProperty("outbox.faults.war")));
+        polling =
+                Application.polling(Consumers.NONE.select(Path.of(System.getProperty("outbox.faults.war")), directory));
         cluster = new Cluster(directory, polling, NODES, true);
         cluster.start(DatabaseProduct.POSTGRESQL, BrokerKind.KAFKA);
         reader = cluster.reader();

@@ -42,6 +42,16 @@ class PlanTest {
     }
 
     @Test
+    void aLocalPlanHasAsManyFaultsAndNoneOfABroker() {
+        for (long seed = 0; seed < 50; seed++) {
+            Plan plan = Plan.of(seed, NODES);
+            assertThat(plan.withoutBroker().faults())
+                    .hasSameSizeAs(plan.faults())
+                    .noneMatch(fault -> fault.kind().name().endsWith("BROKER"));
+        }
+    }
+
+    @Test
     void everyPlanBeginsUnderLoadAndEndsInTime() {
         for (long seed = 0; seed < 1_000; seed++) {
             Plan plan = Plan.of(seed, NODES);

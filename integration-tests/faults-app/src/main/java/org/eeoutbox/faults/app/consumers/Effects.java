@@ -1,0 +1,63 @@
+package org.eeoutbox.faults.app.consumers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.faults.app.Posting;
+
+/** The work that all consumers do: call the harness's downstream service, then insert a row. */
+@ApplicationScoped
+public class Effects {
+
+    private final int port = Integer.getInteger("faults.downstream.port", 0);
+
+    @PersistenceContext
+    EntityManager em;
+
+    /**
+     * Inserts the row even if the call is about to fail, so that a missing rollback shows.
+     *
+     * @return how the call has to end, unless this method throws
+     */
+    public String apply(String consumer, Posting.Line entry, EventMetadata event) {
+        String ending = ask(String.join(
+                " ",
+                consumer,
+                entry.account,
+                entry.key,
+                event.type(),
+                Boolean.toString("repaired".equals(entry.text))));
+        em.createNativeQuery("INSERT INTO consumer_effect (consumer, account, event_key, ending) VALUES (?, ?, ?, ?)")
+                .setParameter(1, consumer)
+                .setParameter(2, entry.account)
+                .setParameter(3, entry.key)
+                .setParameter(4, ending)
+                .executeUpdate();
+        if (ending.equals("throw")) {
+            throw new IllegalStateException("The downstream service has rejected " + entry.key);
+        }
+        return ending;
+    }
+
+    /** Has no timeout and ignores interrupts, like a careless client. */
+    private String ask(String request) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            socket.shutdownOutput();
+            String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            if (response.isEmpty()) {
+                throw new IOException("The downstream service has closed the connection");
+            }
+            return response;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package org.eeoutbox.faults;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import org.eeoutbox.faults.Downstream.Call;
+import org.eeoutbox.faults.Misbehaviour.Kind;
+import org.jspecify.annotations.NullMarked;
+
+/** Makes the consumers of one run misbehave, and records their calls. Thread-safe. */
+@NullMarked
+final class Script implements Downstream.Responder {
+
+    private final long seed;
+    private final String run;
+    private final boolean repairable;
+    private final Map<Subject, Integer> calls = new ConcurrentHashMap<>();
+    private final Map<Subject, Kind> misbehaved = new ConcurrentHashMap<>();
+    private final Map<Subject, Incident> incidents = new ConcurrentHashMap<>();
+    private final Queue<String> log = new ConcurrentLinkedQueue<>();
+    private final long begun = System.nanoTime();
+
+    /** One event at one consumer. */
+    record Subject(String consumer, String key) {}
+
+    /** An event that hangs or keeps failing until it is resolved, at the {@code nanoTime} {@code due} or later. */
+    record Incident(Subject subject, Kind kind, long due, CountDownLatch resolution) {
+
+        void resolve() {
+            resolution.countDown();
+        }
+
+        boolean isResolved() {
+            return resolution.getCount() == 0;
+        }
+    }
+
+    /** If events are not {@code repairable}, a poison event behaves like a broken one. */
+    Script(long seed, String run, boolean repairable) {
+        this.seed = seed;
+        this.run = run;
+        this.repairable = repairable;
+    }
+
+    @Override
+    public String respond(Call call) throws InterruptedException {
+        Misbehaviour planned = Misbehaviour.of(seed, call);
+        log.add((System.nanoTime() - begun) / 1_000_000 + " ms " + call + " " + planned.kind());
+        if (planned.kind() == Kind.NONE || !call.account().startsWith(run)) {
+            return Downstream.SUCCEED;
+        }
+        Kind kind = planned.kind() == Kind.POISON && !repairable ? Kind.BROKEN : planned.kind();
+        Subject subject = new Subject(call.consumer(), call.key());
+        misbehaved.put(subject, kind);
+        boolean fails = false;
+        switch (kind) {
+            case SLOW -> Thread.sleep(planned.length().toMillis());
+            case HANG -> incident(subject, kind, planned).resolution().await();
+            case BROKEN -> fails = !incident(subject, kind, planned).isResolved();
+            case POISON -> {
+                fails = !call.repaired();
+                if (fails) {
+                    incident(subject, kind, planned);
+                }
+            }
+            default -> {
+                return calls.merge(subject, 1, Integer::sum) <= planned.failures() ? kind.word() : Downstream.SUCCEED;
+            }
+        }
+        return fails ? Kind.THROW.word() : Downstream.SUCCEED;
+    }
+
+    private Incident incident(Subject subject, Kind kind, Misbehaviour planned) {
+        long due = System.nanoTime() + planned.length().toNanos();
+        return incidents.computeIfAbsent(subject, unused -> new Incident(subject, kind, due, new CountDownLatch(1)));
+    }
+
+    List<Incident> unresolved() {
+        return incidents.values().stream().filter(each -> !each.isResolved()).toList();
+    }
+
+    Optional<Incident> incidentOf(String consumer, String key) {
+        return Optional.ofNullable(incidents.get(new Subject(consumer, key)));
+    }
+
+    /** The keys of the events on which a consumer has misbehaved. */
+    Set<String> misbehavedKeys() {
+        return misbehaved.keySet().stream().map(Subject::key).collect(Collectors.toSet());
+    }
+
+    int count(Kind kind) {
+        return (int) misbehaved.values().stream().filter(kind::equals).count();
+    }
+
+    List<String> log() {
+        return List.copyOf(log);
+    }
+}

@@ -1,0 +1,80 @@
+package org.eeoutbox.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.eeoutbox.faults.Downstream.Call;
+import org.eeoutbox.faults.Misbehaviour.Kind;
+import org.eeoutbox.faults.Script.Incident;
+import org.junit.jupiter.api.Test;
+
+class ScriptTest {
+
+    private static final long SEED = 7;
+    private static final List<Call> CALLS = calls("s-a1");
+
+    private final Script script = new Script(SEED, "s-", true);
+
+    @Test
+    void theSeedDeterminesEveryKindOfMisbehaviour() {
+        assertThat(kinds(SEED, CALLS))
+                .contains(Kind.values())
+                .isEqualTo(kinds(SEED, CALLS))
+                .isNotEqualTo(kinds(SEED + 1, CALLS));
+    }
+
+    @Test
+    void probesAreHealthy() {
+        assertThat(kinds(SEED, calls(new Probes("s-", List.of()).accounts().get(0))))
+                .containsOnly(Kind.NONE);
+    }
+
+    @Test
+    void aTransientFailureEndsByItself() throws Exception {
+        Call call = first(Kind.LEAVE_OPEN);
+        for (int i = 0; i < Misbehaviour.of(SEED, call).failures(); i++) {
+            assertThat(script.respond(call)).isEqualTo("leave-open");
+        }
+        assertThat(script.respond(call)).isEqualTo("succeed");
+    }
+
+    @Test
+    void aHangLastsUntilItIsResolved() throws Exception {
+        FutureTask<String> response = new FutureTask<>(() -> script.respond(first(Kind.HANG)));
+        new Thread(response).start();
+        await().until(() -> !script.unresolved().isEmpty());
+        assertThat(response).isNotDone();
+        script.unresolved().forEach(Incident::resolve);
+        assertThat(response.get()).isEqualTo("succeed");
+    }
+
+    @Test
+    void aBrokenEventNeedsAResolutionAndAPoisonEventARepair() throws Exception {
+        Call broken = first(Kind.BROKEN);
+        Call poison = first(Kind.POISON);
+        assertThat(script.respond(broken)).isEqualTo("throw");
+        assertThat(script.respond(poison)).isEqualTo("throw");
+        script.unresolved().forEach(Incident::resolve);
+        assertThat(script.respond(broken)).isEqualTo("succeed");
+        assertThat(script.respond(poison)).isEqualTo("throw");
+        assertThat(script.respond(new Call(poison.consumer(), poison.account(), poison.key(), true, true)))
+                .isEqualTo("succeed");
+    }
+
+    private static List<Call> calls(String account) {
+        return IntStream.range(0, 3_000)
+                .mapToObj(i -> new Call(Consumers.OF_LEDGER.get(i % 2), account, "s-" + i, true, false))
+                .toList();
+    }
+
+    private static List<Kind> kinds(long seed, List<Call> calls) {
+        return calls.stream().map(call -> Misbehaviour.of(seed, call).kind()).toList();
+    }
+
+    private static Call first(Kind kind) {
+        return CALLS.get(kinds(SEED, CALLS).indexOf(kind));
+    }
+}
