@@ -27,6 +27,7 @@ final class Clients {
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopped;
+    private long fullRateNanos = Long.MAX_VALUE;
 
     /**
      * Clients that do nothing yet.
@@ -42,6 +43,11 @@ final class Clients {
             SplittableRandom choice = new SplittableRandom(threads.size());
             threads.add(new Thread(() -> write(workload, choice), "client-" + threads.size()));
         }
+    }
+
+    /** Drops to a quarter of the rate after this time. Call it before {@link #start}. */
+    void slowDownAfter(Duration time) {
+        fullRateNanos = time.toNanos();
     }
 
     void start() {
@@ -63,9 +69,12 @@ final class Clients {
 
     private void write(Workload workload, SplittableRandom choice) {
         long due = System.nanoTime();
-        while (!stopped) {
-            Request request = workload.next();
-            writes.add(request.answered(ask(request, nodes.get(choice.nextInt(nodes.size())))));
+        long begun = due;
+        for (int turn = 0; !stopped; turn++) {
+            if (turn % 4 == 0 || System.nanoTime() - begun < fullRateNanos) {
+                Request request = workload.next();
+                writes.add(request.answered(ask(request, nodes.get(choice.nextInt(nodes.size())))));
+            }
             due = Math.max(due + pauseNanos, System.nanoTime() - pauseNanos);
             pause(due - System.nanoTime());
         }

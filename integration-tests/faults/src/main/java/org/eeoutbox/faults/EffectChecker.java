@@ -32,7 +32,7 @@ final class EffectChecker {
      *
      * @param subject what hung or failed
      * @param probes the keys of healthy aggregates' events that were committed while it did
-     * @param lastPosition the position of the healthy aggregates' latest effect when it ended
+     * @param lastPosition the position of the latest effect when it ended
      */
     record Resolution(Subject subject, List<String> probes, long lastPosition) {}
 

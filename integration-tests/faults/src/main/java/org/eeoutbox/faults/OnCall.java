@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class OnCall {
 
-    /** How long probes may take once all faults are over. Only a stalled channel waits that long. */
+    /** How long probes may be outstanding without any new effect, once the faults and the clients have ended. */
     private static final Duration STALL = Duration.ofSeconds(90);
 
     private static final long POLL_MILLIS = 400;
@@ -41,11 +41,11 @@ final class OnCall {
     private final Map<String, String> quarantined = new TreeMap<>();
     private List<Incident> probed = List.of();
     private List<String> probeKeys = List.of();
-    private long probedAt;
+    private long movedAt;
+    private int effectCount;
     private boolean stalled;
     private int repaired;
     private int republished;
-    private volatile long finishedAt;
     private volatile boolean finishing;
     private volatile boolean stopped;
 
@@ -64,7 +64,6 @@ final class OnCall {
 
     /** The faults are over: incidents now last only as long as their probes take. */
     void finish() {
-        finishedAt = System.nanoTime();
         finishing = true;
     }
 
@@ -105,18 +104,21 @@ final class OnCall {
         } else if (!due.isEmpty()) {
             probeKeys = probes.fire();
             probed = probeKeys.isEmpty() ? List.of() : due;
-            probedAt = System.nanoTime();
+            movedAt = System.nanoTime();
         }
     }
 
     private void resolveIfProbesHavePassed() throws SQLException {
-        List<Effect> effects = new EffectTable(cluster.dataSource()).read(probes.prefix());
+        List<Effect> effects = new EffectTable(cluster.dataSource()).read(run);
         boolean passed = effects.stream()
                         .filter(effect -> probeKeys.contains(effect.key()))
                         .count()
                 >= (long) probeKeys.size() * Consumers.OF_LEDGER.size();
-        long now = System.nanoTime();
-        stalled = !passed && finishing && Math.min(now - finishedAt, now - probedAt) > STALL.toNanos();
+        if (!finishing || effects.size() != effectCount) {
+            effectCount = effects.size();
+            movedAt = System.nanoTime();
+        }
+        stalled = !passed && System.nanoTime() - movedAt > STALL.toNanos();
         if (passed || stalled) {
             long last = effects.stream().mapToLong(Effect::position).max().orElse(0);
             for (Incident incident : probed) {

@@ -32,18 +32,13 @@ final class Probes {
         return account.contains("-" + NAME);
     }
 
-    /** What the accounts' names begin with. */
-    String prefix() {
-        return run + NAME;
-    }
-
     List<String> accounts() {
-        return IntStream.range(0, ACCOUNTS).mapToObj(i -> prefix() + i).toList();
+        return IntStream.range(0, ACCOUNTS).mapToObj(i -> run + NAME + i).toList();
     }
 
     /** Fires one event per account. Returns their keys, or nothing unless the commit is certain. */
     List<String> fire() {
-        String id = prefix() + "-" + writes.size();
+        String id = run + NAME + "-" + writes.size();
         List<Event> events = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         for (String account : accounts()) {

@@ -115,6 +115,8 @@ final class Run {
             operators.start();
             if (consumers != null) {
                 consumers.start();
+                // Otherwise the backlog grows for as long as a slow machine takes to restart a node.
+                clients.slowDownAfter(plan.length());
             }
             clients.start();
             disturbance.happen();
