@@ -93,7 +93,7 @@ final class Cluster implements AutoCloseable {
         Map<String, String> incoming = new HashMap<>(chained ? Map.of(consumer, Workload.LEDGER) : Map.of());
         if (consumers.areDeployed()) {
             incoming.put(Consumers.LOOPBACK, Workload.LEDGER);
-            common.putAll(kind == BrokerKind.KAFKA ? Consumers.kafkaProperties() : Map.of());
+            common.putAll(Consumers.connectorProperties(kind));
         }
         Channels channels = new Channels(TOPICS, incoming);
         broker.create(channels);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.War;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -80,15 +81,23 @@ record Consumers(
         return properties;
     }
 
-    /** Makes Kafka rebalance soon after a kill, and commit offsets so often that a premature ack loses its event. */
-    static Map<String, String> kafkaProperties() {
+    /**
+     * Makes Kafka rebalance soon after a kill, and commit offsets so often that a premature ack loses its event. Lets the
+     * other connectors read as far past a hung call as Kafka's, since an outage leaves more than their default limits.
+     */
+    static Map<String, String> connectorProperties(BrokerKind broker) {
         String prefix = "mp.messaging.incoming." + LOOPBACK + ".";
-        return Map.of(
-                prefix + "connector", "smallrye-kafka",
-                prefix + "topic", Workload.LEDGER,
-                prefix + "session.timeout.ms", "6000",
-                prefix + "heartbeat.interval.ms", "1500",
-                prefix + "auto.commit.interval.ms", "300");
+        return switch (broker) {
+            case KAFKA ->
+                Map.of(
+                        prefix + "connector", "smallrye-kafka",
+                        prefix + "topic", Workload.LEDGER,
+                        prefix + "session.timeout.ms", "6000",
+                        prefix + "heartbeat.interval.ms", "1500",
+                        prefix + "auto.commit.interval.ms", "300");
+            case JMS -> Map.of(prefix + "max-unacked", "10000");
+            case RABBITMQ -> Map.of(prefix + "prefetch", "10000");
+        };
     }
 
     /** Copies the WAR without the consumers and channels that these settings do not use. */
