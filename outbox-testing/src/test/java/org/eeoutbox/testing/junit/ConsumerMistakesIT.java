@@ -19,6 +19,7 @@ import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
@@ -47,7 +48,8 @@ class ConsumerMistakesIT {
                 throw new AssertionError(json);
             }
             var cause = new SQLException(json, json.contains("outage") ? "08006" : "23505");
-            var failure = new IllegalArgumentException(json, cause);
+            var failure = new IllegalArgumentException(
+                    json, json.contains("outage") ? new OutboxStoreException(json, cause) : cause);
             cause.addSuppressed(new ArithmeticException(json).initCause(failure));
             throw failure;
         }

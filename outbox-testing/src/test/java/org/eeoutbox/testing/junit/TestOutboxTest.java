@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.inject.Inject;
 import java.io.IOException;
-import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -78,7 +78,7 @@ class TestOutboxTest {
         outbox.failChannel("invoices");
         orders.place("ann", "tea");
         orders.place("bob", "jam");
-        billing.failures().put("jam", new SQLTransientConnectionException("Down"));
+        billing.failures().put("jam", new OutboxStoreException("Down"));
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(outbox::relay).hasRootCauseMessage("Down");
         }

@@ -85,6 +85,13 @@ class ConsumerIT extends ParcelContract {
     }
 
     @Test
+    void aConsumerOutlivesAShortOutageOfAnotherDatabase() {
+        publish(new Jobs.Started(id, "second database"));
+
+        calls.expect(id, "second database");
+    }
+
+    @Test
     void aConsumerOfKafkaOutlivesFailuresAndIgnoresDuplicates() throws Exception {
         ProducerRecord<String, String> failing = binary("quotes", data(13));
         ProducerRecord<String, String> structured =

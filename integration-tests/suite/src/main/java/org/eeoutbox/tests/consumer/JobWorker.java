@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import java.sql.SQLException;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.OutboxStoreException;
 import org.jspecify.annotations.NullMarked;
 
 /** An EJB that consumes locally, fires a further event, and fails on demand. */
@@ -28,6 +29,9 @@ public class JobWorker {
             throw new IllegalStateException("cannot work");
         }
         if (job.mode().equals("outage") && attempt < 5) {
+            throw new OutboxStoreException("connection lost");
+        }
+        if (job.mode().equals("second database") && attempt < 5) {
             throw new SQLException("connection lost", "08006");
         }
     }
