@@ -1,14 +1,14 @@
 package org.eeoutbox.jpa.payload;
 
+import static java.util.Map.entry;
+
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.JsonbException;
-import jakarta.json.bind.serializer.DeserializationContext;
-import jakarta.json.bind.serializer.JsonbDeserializer;
-import jakarta.json.stream.JsonParser;
-import java.lang.reflect.Type;
+import jakarta.json.bind.adapter.JsonbAdapter;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.net.Inet6Address;
@@ -31,30 +31,38 @@ import org.jspecify.annotations.Nullable;
 /** Reads the JDK's value types that JSON-B writes, mostly as beans, but cannot restore. */
 final class JdkValues {
 
-    /** JSON-B selects a deserializer by the type argument of its class, so each type needs a class. */
-    private static final Map<Class<?>, JsonbDeserializer<?>> READERS = Map.of(
-            Currency.class, new Reader<Currency>(json -> Currency.getInstance(text(json, "currencyCode"))) {},
-            Locale.class, new Reader<Locale>(json -> locale(json.asJsonObject())) {},
-            Year.class, new Reader<Year>(json -> Year.of(json.asJsonObject().getInt("value"))) {},
-            TimeZone.class, new TimeZoneReader(),
-            InetAddress.class, new Reader<InetAddress>(json -> address(json.asJsonObject())) {},
-            InetSocketAddress.class, new Reader<InetSocketAddress>(json -> socketAddress(json.asJsonObject())) {},
-            MathContext.class, new Reader<MathContext>(json -> mathContext(json.asJsonObject())) {},
-            QName.class,
-                    new Reader<QName>(json ->
-                            new QName(text(json, "namespaceURI"), text(json, "localPart"), text(json, "prefix"))) {},
-            AtomicInteger.class,
-                    new Reader<AtomicInteger>(json -> new AtomicInteger(((JsonNumber) json).intValueExact())) {},
-            AtomicLong.class, new Reader<AtomicLong>(json -> new AtomicLong(((JsonNumber) json).longValueExact())) {});
+    /** JSON-B selects an adapter by the type argument of its class, so each type needs a class. */
+    private static final Map<Class<?>, Reader<?>> READERS = Map.ofEntries(
+            entry(Currency.class, new Reader<Currency>(json -> Currency.getInstance(text(json, "currencyCode"))) {}),
+            entry(Locale.class, new Reader<Locale>(json -> locale(json.asJsonObject())) {}),
+            entry(
+                    Year.class,
+                    new Reader<Year>(json -> Year.of(json.asJsonObject().getInt("value"))) {}),
+            entry(TimeZone.class, new Reader<TimeZone>(JdkValues::zone) {}),
+            entry(SimpleTimeZone.class, new Reader<SimpleTimeZone>(JdkValues::simpleZone) {}),
+            entry(InetAddress.class, new Reader<InetAddress>(json -> address(json.asJsonObject())) {}),
+            entry(
+                    InetSocketAddress.class,
+                    new Reader<InetSocketAddress>(json -> socketAddress(json.asJsonObject())) {}),
+            entry(MathContext.class, new Reader<MathContext>(json -> mathContext(json.asJsonObject())) {}),
+            entry(QName.class, new Reader<QName>(JdkValues::name) {}),
+            entry(
+                    AtomicInteger.class,
+                    new Reader<AtomicInteger>(json -> new AtomicInteger(((JsonNumber) json).intValueExact())) {}),
+            entry(
+                    AtomicLong.class,
+                    new Reader<AtomicLong>(json -> new AtomicLong(((JsonNumber) json).longValueExact())) {}));
 
     private JdkValues() {}
 
-    static JsonbDeserializer<?>[] deserializers() {
-        return READERS.values().toArray(JsonbDeserializer<?>[]::new);
+    /** For reading only. They are no deserializers, because Yasson would prefer those to a property's own adapter. */
+    static JsonbAdapter<?, ?>[] adapters() {
+        return READERS.values().toArray(JsonbAdapter<?, ?>[]::new);
     }
 
     static boolean reads(Class<?> type) {
-        return READERS.containsKey(type) || InetAddress.class.isAssignableFrom(type);
+        // A SimpleTimeZone loses its daylight saving rules.
+        return (READERS.containsKey(type) && type != SimpleTimeZone.class) || InetAddress.class.isAssignableFrom(type);
     }
 
     private static String text(JsonValue json, String property) {
@@ -96,23 +104,23 @@ final class JdkValues {
         return new MathContext(json.getInt("precision"), RoundingMode.valueOf(text(json, "roundingMode")));
     }
 
-    /** Yasson returns a zone without daylight saving time. */
-    private static final class TimeZoneReader implements JsonbDeserializer<TimeZone> {
-
-        @Override
-        public @Nullable TimeZone deserialize(JsonParser parser, DeserializationContext context, Type type) {
-            String id = context.deserialize(String.class, parser);
-            if (id == null) {
-                return null;
-            }
-            // getTimeZone(String) turns an unknown id into GMT.
-            TimeZone named = TimeZone.getTimeZone(id);
-            TimeZone zone = named.getID().equals(id) ? named : TimeZone.getTimeZone(ZoneId.of(id));
-            return type.equals(SimpleTimeZone.class) ? new SimpleTimeZone(zone.getRawOffset(), id) : zone;
-        }
+    private static QName name(JsonValue json) {
+        return new QName(text(json, "namespaceURI"), text(json, "localPart"), text(json, "prefix"));
     }
 
-    private abstract static class Reader<T> implements JsonbDeserializer<T> {
+    /** Yasson returns a zone without daylight saving time. */
+    private static TimeZone zone(JsonValue json) {
+        String id = ((JsonString) json).getString();
+        // getTimeZone(String) turns an unknown id into GMT.
+        TimeZone named = TimeZone.getTimeZone(id);
+        return named.getID().equals(id) ? named : TimeZone.getTimeZone(ZoneId.of(id));
+    }
+
+    private static SimpleTimeZone simpleZone(JsonValue json) {
+        return new SimpleTimeZone(zone(json).getRawOffset(), ((JsonString) json).getString());
+    }
+
+    private abstract static class Reader<T> implements JsonbAdapter<T, JsonValue> {
 
         private final Function<JsonValue, T> conversion;
 
@@ -121,9 +129,13 @@ final class JdkValues {
         }
 
         @Override
-        public @Nullable T deserialize(JsonParser parser, DeserializationContext context, Type type) {
-            JsonValue json = context.deserialize(JsonValue.class, parser);
+        public @Nullable T adaptFromJson(@Nullable JsonValue json) {
             return json == null || json.equals(JsonValue.NULL) ? null : conversion.apply(json);
+        }
+
+        @Override
+        public JsonValue adaptToJson(T value) {
+            throw new UnsupportedOperationException("This adapter only reads.");
         }
     }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads payloads by JSON-B, and fails rather than return an object that lacks published state. Thread-safe. */
 public final class JsonbPayloadReader {
 
+    private final Jsonb writer;
     private final Jsonb plain;
     private final Jsonb withRecords;
     private final Map<Type, ReadPlan> plans = new ConcurrentHashMap<>();
@@ -29,12 +30,13 @@ public final class JsonbPayloadReader {
     /** For payloads written with the given visibility. */
     public JsonbPayloadReader(PropertyVisibilityStrategy writing) {
         Mutators mutators = new Mutators(writing);
+        writer = JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(mutators));
         plain = JsonbBuilder.create(config(mutators));
         withRecords = JsonbBuilder.create(config(mutators).withDeserializers(new Records()));
     }
 
     private static JsonbConfig config(Mutators mutators) {
-        return new JsonbConfig().withPropertyVisibilityStrategy(mutators).withDeserializers(JdkValues.deserializers());
+        return new JsonbConfig().withPropertyVisibilityStrategy(mutators).withAdapters(JdkValues.adapters());
     }
 
     /**
@@ -65,7 +67,7 @@ public final class JsonbPayloadReader {
     }
 
     private Object rewrite(Object event) {
-        return plain.fromJson(plain.toJson(event), Object.class);
+        return plain.fromJson(writer.toJson(event), Object.class);
     }
 
     private Object bind(String json, Type type) {
