@@ -76,6 +76,26 @@ final class AggregateRows {
                 .orElseThrow();
     }
 
+    /** Whether the type has a counter on the channel, or the aggregate has or had events. Unordered ones have no counter. */
+    boolean isKnown(Sql sql) throws SQLException {
+        String first = sql.syntax().limit(1);
+        if (sql.exists(
+                "SELECT 1 FROM " + COUNTER + " WHERE channel = ? AND aggregatetype = ?" + first,
+                aggregate.channel(),
+                aggregate.type())) {
+            return true;
+        }
+        for (String table : UnpublishedEvents.TABLES) {
+            if (sql.exists("SELECT 1 FROM " + table + KEY + first, key())) {
+                return true;
+            }
+        }
+        return sql.exists("SELECT 1 FROM " + HISTORY + KEY + first, key())
+                || sql.exists(
+                        "SELECT 1 FROM " + AUDIT + KEY + " AND (event_id IS NOT NULL OR action = 'replay')" + first,
+                        key());
+    }
+
     /** The shards with unpublished events or a block. One statement, because events move between the tables. */
     List<Integer> shards(Sql sql) throws SQLException {
         String query = SHARDED.stream()

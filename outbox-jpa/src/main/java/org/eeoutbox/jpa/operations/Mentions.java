@@ -35,29 +35,48 @@ final class Mentions {
 
     private final Transactions transactions;
     private final String id;
+    private final String type;
+    private final List<String> channels;
     private final boolean numeric;
     private final Pattern mention;
-    private final List<Source> sources;
 
     /** The aggregate's own rows are on the given channels. */
     Mentions(Transactions transactions, AggregateKey aggregate, List<String> channels) {
         this.transactions = transactions;
         this.id = aggregate.id();
+        this.type = aggregate.type();
+        this.channels = channels;
         this.numeric = id.matches("\\d+");
         // A number is no mention within a ticket key such as OPS-17, a date, a time or a version.
         String word = numeric ? "(?<!(?-i:[A-Z]{2})-|\\d[-.:])" + id + "(?![-.:]\\d)" : Pattern.quote(id);
         this.mention = Pattern.compile(
                 Pattern.quote(ERASED) + "|(?<!\\p{Alnum})" + word + "(?!\\p{Alnum})",
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
-        List<String> key = new ArrayList<>(List.of(id, aggregate.type()));
-        key.addAll(channels);
-        // The last part finds operations that were refused because the channel or the type was misspelt.
-        String inAudit = "(aggregateid IS NULL OR " + OF_OTHERS + " OR event_id IS NULL AND (aggregatetype <> ?"
-                + " OR channel NOT IN (" + Sql.repeat("?", channels.size()) + ")))";
-        this.sources = List.of(
-                errorsOf(Place.WAITING),
-                errorsOf(Place.QUARANTINED),
-                new Source(AUDIT, AUDIT, List.of("aggregateid", "reason", "detail"), inAudit, key));
+    }
+
+    private Source audit(Sql sql) throws SQLException {
+        StringBuilder condition = new StringBuilder("aggregateid IS NULL OR " + OF_OTHERS);
+        List<String> parameters = new ArrayList<>(List.of(id));
+        for (AggregateKey key : misspeltKeys(sql)) {
+            condition.append(" OR (event_id IS NULL AND channel = ? AND aggregatetype = ?)");
+            parameters.addAll(List.of(key.channel(), key.type()));
+        }
+        return new Source(AUDIT, AUDIT, List.of("aggregateid", "reason", "detail"), "(" + condition + ")", parameters);
+    }
+
+    /** The keys with this id in refused operations, if the tables do not know their type on their channel. */
+    private List<AggregateKey> misspeltKeys(Sql sql) throws SQLException {
+        List<AggregateKey> misspelt = new ArrayList<>();
+        for (AggregateKey key : sql.list(
+                row -> new AggregateKey(row.getString(1), row.getString(2), id),
+                "SELECT DISTINCT channel, aggregatetype FROM " + AUDIT + " WHERE aggregateid = ? AND event_id IS NULL",
+                id)) {
+            boolean own = key.type().equals(type) && channels.contains(key.channel());
+            if (!own && !new AggregateRows(key).isKnown(sql)) {
+                misspelt.add(key);
+            }
+        }
+        return misspelt;
     }
 
     private Source errorsOf(Place place) {
@@ -76,7 +95,8 @@ final class Mentions {
 
     private Map<String, Long> visit(boolean redact) {
         Map<String, Long> counts = new TreeMap<>();
-        for (Source source : sources) {
+        Source audit = transactions.run("find mentions of the aggregate", session -> audit(session.sql()));
+        for (Source source : List.of(errorsOf(Place.WAITING), errorsOf(Place.QUARANTINED), audit)) {
             List<Row> page = List.of();
             do {
                 UUID after = page.isEmpty() ? null : page.get(page.size() - 1).id();

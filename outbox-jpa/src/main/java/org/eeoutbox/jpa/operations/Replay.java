@@ -11,6 +11,7 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Transitions;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -62,7 +63,8 @@ final class Replay {
             if (!page.isEmpty()) {
                 List<Row> rows = page;
                 Instant due = next;
-                int copied = transactions.run("replay events", intent.dryRun(), session -> copy(session, rows, due));
+                int copied = transactions.run(
+                        "replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
                 tally.done(copied);
                 tally.passedOver(THERE, rows.size() - copied);
                 progress.accept(tally.outcome());
@@ -85,7 +87,7 @@ final class Replay {
     }
 
     /** The locks keep two replays of the same events apart. Relays go on, since much history can take a while to read. */
-    private int copy(Session session, List<Row> rows, Instant due) throws SQLException {
+    private int copy(Session session, EventCriteria criteria, List<Row> rows, Instant due) throws SQLException {
         TreeSet<String> channels = new TreeSet<>();
         rows.forEach(row -> channels.add(row.aggregate().channel()));
         for (String channel : channels) {
@@ -96,11 +98,15 @@ final class Replay {
         List<UUID> ids = rows.stream().map(row -> row.info().id()).toList();
         int copied = Transitions.replay(session.sql(), ids, first, last, due);
         if (copied > 0) {
+            // An id without a channel or a type may select several aggregates.
+            List<AggregateKey> aggregates =
+                    rows.stream().map(Row::aggregate).distinct().toList();
+            boolean named = criteria.aggregateId().isPresent() && aggregates.size() == 1;
             audit.about(
                     session.sql(),
                     "replay",
                     intent,
-                    null,
+                    named ? aggregates.get(0) : null,
                     null,
                     copied + " events published from " + first + " to " + last + " are sent again, from event "
                             + rows.get(0).info().id() + " to "

@@ -165,6 +165,34 @@ abstract class ErasureContract extends FairnessContract {
         assertThat(tables.rows("SELECT error FROM outbox_quarantine")).containsExactly("Invoice 1 is invalid");
     }
 
+    @Test
+    void theReplayAndTheRefusedReleaseOfAnotherAggregateWithThatIdAreSpared() throws SQLException {
+        AggregateKey invoice = new AggregateKey("orders", "invoice", "42");
+        tables.published(Event.of("42", 1), TIME);
+        tables.execute("UPDATE outbox_published SET aggregatetype = 'invoice'");
+        tables.published(Event.of("42", 1), TIME);
+        operations.replay(
+                EventCriteria.in(EventState.PUBLISHED)
+                        .aggregateType("invoice")
+                        .aggregateId("42")
+                        .between(Instant.EPOCH, Instant.now()),
+                Intent.because("Resend invoice 42"),
+                progress -> {});
+        operations.release(invoice, Intent.because("Unblock invoice 42"));
+        operations.release(new AggregateKey("ordres", "order", "42"), Intent.because("Unblock order 42"));
+        String audit = "SELECT aggregatetype, aggregateid, reason FROM outbox_audit WHERE action <> 'erase'";
+
+        eraser.erase(new AggregateKey("orders", "order", "42"), true, WHY);
+        assertThat(tables.rows(audit))
+                .containsExactlyInAnyOrder(
+                        "invoice 42 Resend invoice 42",
+                        "invoice 42 Unblock invoice 42",
+                        "order [erased] Unblock order [erased]");
+
+        eraser.erase(invoice, true, WHY);
+        assertThat(tables.rows(audit)).noneMatch(row -> row.contains("42"));
+    }
+
     /** Otherwise the relay would send, or quarantine, what has been reported as erased. */
     @Test
     void anErasureWaitsForTheRelayThatHoldsTheShard() throws Exception {
