@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.History;
@@ -14,7 +14,7 @@ import org.eeoutbox.spi.PublishedArchive;
 import org.eeoutbox.spi.PublishedArchive.Published;
 import org.jspecify.annotations.NullMarked;
 
-/** Passes history to an application's archives: the rows that they do not have yet, except other applications'. */
+/** Passes history to an application's archives: the rows that they do not have yet, except other applications' and parked copies. */
 @NullMarked
 record Archiving(Application application, RetentionRules rules) {
 
@@ -27,11 +27,11 @@ record Archiving(Application application, RetentionRules rules) {
         if (archive.isEmpty()) {
             return;
         }
-        Set<String> foreign = rules.foreignChannels(archive.get());
+        Predicate<String> wanted = rules.archivedChannels(archive.get());
         List<Published> some = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
         Sql.RowHandler collect = row -> {
-            if (foreign.contains(row.getString("channel"))) {
+            if (!wanted.test(row.getString("channel"))) {
                 return;
             }
             Published published = History.read(sql.syntax(), row);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.retention.RetentionRule.Kind;
 import org.jspecify.annotations.NullMarked;
@@ -105,16 +106,19 @@ public record RetentionRules(List<RetentionRule> all, Instant now) {
         return of(Kind.ARCHIVE).anyMatch(other -> !other.equals(archive) && replaces(other, archive));
     }
 
-    /** The channels that only other applications list, whose events an archive does not get. */
-    Set<String> foreignChannels(RetentionRule archive) {
+    /**
+     * The channels whose events an archive gets: its own, and those that nobody lists, except for parked copies. Its own
+     * include those of a deployment that {@link #replaces} it, which may be its predecessor with one more channel.
+     */
+    Predicate<String> archivedChannels(RetentionRule archive) {
         Set<String> users = of(Kind.ARCHIVE)
-                .filter(other -> isSame(other, archive))
+                .filter(other -> replaces(other, archive))
                 .map(RetentionRule::application)
                 .collect(toSet());
         Set<String> own = channels(users::contains);
-        return channels(application -> true).stream()
-                .filter(channel -> !own.contains(channel))
-                .collect(toSet());
+        Set<String> listed = channels(application -> true);
+        return channel -> own.contains(channel)
+                || (!listed.contains(channel) && ParkingChannel.parse(channel).isEmpty());
     }
 
     /** Whether the rule's application has not renewed it for a while. */

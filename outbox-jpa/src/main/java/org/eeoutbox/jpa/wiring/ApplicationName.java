@@ -20,6 +20,7 @@ final class ApplicationName {
 
     static String of(StoreSettings settings, Iterable<InboxCounts> inboxes) {
         List<String> traits = new ArrayList<>(settings.traits());
+        settings.channels().forEach(channel -> traits.add("channel " + channel));
         inboxes.forEach(inbox -> traits.addAll(inbox.consumers()));
         Set<String> deployment = new LinkedHashSet<>();
         for (String name : List.of("java:app/AppName", "java:module/ModuleName")) {

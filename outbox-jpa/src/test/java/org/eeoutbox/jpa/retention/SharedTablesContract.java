@@ -141,6 +141,46 @@ abstract class SharedTablesContract extends RetentionContract {
     }
 
     @Test
+    void twoApplicationsWithOneArchiveClassGetOnlyTheirOwnChannels() throws SQLException {
+        App a = new App("a", "a").archive("A").start();
+        App b = new App("b", "b").archive("A").start();
+        history("a", days(2));
+        history("b", days(2));
+
+        a.run();
+        b.run();
+        a.run();
+
+        assertThat(a.archived).containsExactly("a");
+        assertThat(b.archived).containsExactly("b");
+        assertThat(texts(HISTORY)).isEmpty();
+    }
+
+    @Test
+    void anArchiveStillGetsAChannelThatItsApplicationHasDropped() throws SQLException {
+        new App("shop-1", "a", "dropped").archive("A").start();
+        history("dropped", days(2));
+        App next = new App("shop-2", "a").archive("A").start();
+
+        next.run();
+
+        assertThat(next.archived).containsExactly("dropped");
+    }
+
+    @Test
+    void aParkedCopyReachesNoArchive() throws SQLException {
+        App a = new App("a", "a", "listed@home").archive("A").start();
+        for (String channel : List.of("a", "a@crm", "listed@home")) {
+            history(channel, days(2));
+        }
+
+        a.run();
+
+        assertThat(a.archived).containsExactlyInAnyOrder("a", "listed@home");
+        assertThat(texts(HISTORY)).isEmpty();
+    }
+
+    @Test
     void anArchiveContinuesUnderAnotherName() throws SQLException {
         new App("shop-1", DEFAULT).archive("A").start();
         history(DEFAULT, days(2));
