@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,11 @@ final class GraphWalk {
     final Set<Class<?>> classes = new LinkedHashSet<>();
     final Set<String> problems = new LinkedHashSet<>();
 
+    /** What is written completely, but would reach a typed consumer changed. */
+    final Set<String> readProblems = new LinkedHashSet<>();
+
     private final Object event;
+    private final DeclaredTypes declaredTypes;
     private final Function<Class<?>, Shape> shapes;
     private final Set<Object> ancestors = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private final Set<Object> queued = Collections.newSetFromMap(new IdentityHashMap<>(0));
@@ -51,14 +56,15 @@ final class GraphWalk {
         }
     }
 
-    GraphWalk(Object event, Function<Class<?>, Shape> shapes) {
+    GraphWalk(Object event, Function<Class<?>, Shape> shapes, DeclaredTypes declaredTypes) {
+        this.declaredTypes = declaredTypes;
         this.event = event;
         this.shapes = shapes;
     }
 
     void run(boolean jsonb) {
         if (jsonb) {
-            visitWritten(event);
+            visitWritten(event, null);
         } else {
             enqueue(event, null, null);
         }
@@ -67,7 +73,7 @@ final class GraphWalk {
         }
     }
 
-    private void visitWritten(@Nullable Object value) {
+    private void visitWritten(@Nullable Object value, @Nullable Declared declared) {
         if (value == null || Shape.isScalar(value.getClass())) {
             return;
         }
@@ -81,6 +87,12 @@ final class GraphWalk {
                     + ". Refer to the object by its id, or mark the back reference @JsonbTransient.");
         }
         problems.addAll(shape.problems);
+        if (declared != null) {
+            declaredTypes.problem(declared, value.getClass()).ifPresent(readProblems::add);
+        }
+        if (shape.initialValues != null) {
+            shape.initialValues.check(value, readProblems);
+        }
         if (value instanceof Locale locale && locale.hasExtensions()) {
             problems.add("JSON-B omits the extensions of a java.util.Locale from the payload. Use its language tag.");
         }
@@ -91,10 +103,11 @@ final class GraphWalk {
             }
         });
         for (Object element : elements(value)) {
-            visitWritten(element);
+            visitWritten(element, declared);
         }
         for (AccessibleObject member : shape.written) {
-            visitWritten(read(member, value));
+            Declared own = shape.declared.get(member);
+            visitWritten(read(member, value), own == null ? null : own.within(declared));
         }
         shape.indirect.forEach(member -> enqueue(read(member, value), null, null));
         enqueueKeys(value, null);
@@ -159,7 +172,7 @@ final class GraphWalk {
     }
 
     /** Null if a getter throws: the serializer then either fails too, or does not call it. */
-    private static @Nullable Object read(AccessibleObject member, Object owner) {
+    static @Nullable Object read(AccessibleObject member, Object owner) {
         try {
             return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
         } catch (ReflectiveOperationException e) {

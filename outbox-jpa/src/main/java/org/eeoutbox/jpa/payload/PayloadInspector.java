@@ -21,6 +21,7 @@ public final class PayloadInspector {
     private final boolean jsonb;
     private final boolean strict;
     private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+    private final DeclaredTypes declaredTypes = new DeclaredTypes();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /** For the default serializer if {@code jsonb} is set, otherwise for one whose mapping is unknown. */
@@ -59,7 +60,7 @@ public final class PayloadInspector {
      * @throws OutboxPayloadException for a cycle, a graph beyond the limits, or a mapping problem in strict mode
      */
     public Set<Class<?>> classesOf(Object event) {
-        GraphWalk walk = new GraphWalk(event, this::shape);
+        GraphWalk walk = new GraphWalk(event, this::shape, declaredTypes);
         try {
             walk.run(jsonb);
         } catch (OutboxException e) {
@@ -71,6 +72,7 @@ public final class PayloadInspector {
                     e);
         }
         report(walk.problems, OutboxPayloadException::new);
+        warn(walk.readProblems);
         return walk.classes;
     }
 

@@ -50,7 +50,7 @@ final class ReadPlan {
             return;
         }
         if (type instanceof ParameterizedType generic) {
-            visit(generic.getRawType(), origin);
+            visitErased((Class<?>) generic.getRawType(), origin);
             if (origin != null
                     && generic.getRawType() instanceof Class<?> raw
                     && Map.class.isAssignableFrom(raw)
@@ -67,16 +67,27 @@ final class ReadPlan {
         } else if (type instanceof Class<?> plain) {
             if (plain.isArray()) {
                 visit(plain.getComponentType(), origin);
-            } else if (!plain.isEnum()
-                    && !plain.isAnnotationPresent(JsonbTypeAdapter.class)
-                    && !plain.isAnnotationPresent(JsonbTypeDeserializer.class)) {
-                if (origin != null) {
-                    parts.putIfAbsent(plain, origin);
-                }
-                if (!Shape.isLibrary(plain)) {
-                    visitClass(plain, plain.isAnnotationPresent(JsonbTypeSerializer.class) ? null : origin);
+            } else {
+                visitErased(plain, origin);
+                if (DeclaredTypes.isContainer(plain) && plain.getTypeParameters().length > 0) {
+                    // The elements of a raw type.
+                    visit(Object.class, origin);
                 }
             }
+        }
+    }
+
+    private void visitErased(Class<?> type, @Nullable String origin) {
+        if (type.isEnum()
+                || type.isAnnotationPresent(JsonbTypeAdapter.class)
+                || type.isAnnotationPresent(JsonbTypeDeserializer.class)) {
+            return;
+        }
+        if (origin != null) {
+            parts.putIfAbsent(type, origin);
+        }
+        if (!Shape.isLibrary(type)) {
+            visitClass(type, type.isAnnotationPresent(JsonbTypeSerializer.class) ? null : origin);
         }
     }
 

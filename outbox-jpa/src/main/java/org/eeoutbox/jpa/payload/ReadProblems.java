@@ -107,9 +107,13 @@ final class ReadProblems {
 
     /** A message with the cause and the fix; the origin is the property that has the type. */
     static Optional<String> of(Class<?> type, String origin) {
-        String subject = origin.equals(type.getName()) ? origin : type.getName() + " in " + origin;
         return (Shape.isLibrary(type) ? ofLibrary(type) : ofApplication(type))
-                .map(reason -> "A typed consumer may not get the " + subject + " as it was fired: " + reason);
+                .map(reason -> message(type, origin, reason));
+    }
+
+    static String message(Class<?> type, String origin, String reason) {
+        String subject = origin.equals(type.getName()) ? origin : type.getName() + " in " + origin;
+        return "A typed consumer may not get the " + subject + " as it was fired: " + reason;
     }
 
     static String ofZoneKeys(String origin) {

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
+import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 import jakarta.json.bind.annotation.JsonbTypeSerializer;
 import jakarta.json.bind.annotation.JsonbVisibility;
 import jakarta.persistence.Entity;
@@ -14,11 +15,13 @@ import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,13 @@ final class Shape {
 
     /** What JSON-B writes by its default mapping. */
     final List<AccessibleObject> written = new ArrayList<>();
+
+    /** The types by which JSON-B reads the written members, unless a deserializer does. */
+    final IdentityHashMap<AccessibleObject, Declared> declared = new IdentityHashMap<>();
+
+    /** Null for an enum, a collection or a map. */
+    @Nullable
+    InitialValues initialValues;
 
     /** What JSON-B does not write as it is, but an adapter or another getter may reveal. */
     final List<AccessibleObject> indirect = new ArrayList<>();
@@ -65,6 +75,8 @@ final class Shape {
         }
         if (!Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)) {
             properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
+            properties.forEach(property -> addDeclared(type, property));
+            initialValues = new InitialValues(type, properties);
         }
         EventClasses.hierarchy(type).stream()
                 .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
@@ -106,6 +118,23 @@ final class Shape {
                 && !isScalar(member instanceof Field field ? field.getType() : ((Method) member).getReturnType())
                 && member.trySetAccessible()) {
             members.add(member);
+        }
+    }
+
+    private void addDeclared(Class<?> owner, Property property) {
+        if (property.has(JsonbTypeDeserializer.class)) {
+            return;
+        }
+        try {
+            if (property.getter != null) {
+                declared.put(
+                        property.getter,
+                        DeclaredTypes.of(owner, property.name, property.getter.getGenericReturnType()));
+            } else if (property.field != null && property.isVisible()) {
+                declared.put(property.field, DeclaredTypes.of(owner, property.name, property.field.getGenericType()));
+            }
+        } catch (TypeNotPresentException | LinkageError e) {
+            // A type argument names an absent optional dependency, so no value has that type.
         }
     }
 
