@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.internal.BrokerRecord;
 import org.eeoutbox.spi.Utf8;
 
@@ -30,9 +31,7 @@ final class Aggregates {
                             fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
         }
         return (event instanceof BrokerRecord record ? record.key() : Optional.<String>empty())
-                .or(() -> event.attribute("partitionkey"))
-                .or(() -> event.header("JMSXGroupID"))
-                .or(event::aggregateId)
+                .or(() -> Optional.ofNullable(AggregateGate.aggregateOf(event)))
                 .map(id -> new Aggregate(KEY, fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
     }
 
