@@ -172,7 +172,9 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             if (stopped) {
                 return Job.Next.retryAfter(MAX_DELAY.toNanos());
             } else if (attempts < retry.maxAttempts()) {
-                ConsumerLog.RETRYING.limited(limiter, channel, null, id, channel, cause);
+                // A consumer's own failure has been logged with its stack trace, but not the store's.
+                ConsumerLog.RETRYING.limited(
+                        limiter, channel, Blame.isExcused(cause) ? cause : null, id, channel, cause);
             } else if (skip || settings.onFailure() == OnFailure.NACK) {
                 ConsumerLog.EXHAUSTED.log(cause, id, channel, attempts, skip ? "is skipped" : "is nacked");
                 return finish(() -> skip ? message.ack() : message.nack(cause));
