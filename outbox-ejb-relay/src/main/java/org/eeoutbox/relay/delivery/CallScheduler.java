@@ -49,7 +49,9 @@ final class CallScheduler {
 
         /** How many more of its jobs could start now. */
         int capacity() {
-            return usableThreads - load.get();
+            // In this order: a call that becomes slow takes its thread away before it leaves the load.
+            int busy = load.get();
+            return usableThreads - busy;
         }
 
         /** The listener is run without the lock whenever the capacity may have grown. */
@@ -320,6 +322,7 @@ final class CallScheduler {
         }
         run.slow = true;
         slowRuns++;
+        countThreads();
         unload(run.job);
         if (slowRuns >= concurrency + settings.spareThreads()) {
             ConsumerLog.NO_THREADS.limited(limiter, "", null, settings.channel(), slowRuns, settings.key("timeout"));

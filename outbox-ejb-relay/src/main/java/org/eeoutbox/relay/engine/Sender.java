@@ -176,9 +176,15 @@ final class Sender {
         if (!batch.ready.isEmpty() && !maySend(batch, clock.getAsLong())) {
             batch.ready.clear();
         }
-        while (!batch.ready.isEmpty() && destination.capacity() > 0) {
-            send(batch.ready.remove(retryIsNext));
-            retryIsNext = !retryIsNext;
+        if (batch.ready.isEmpty()) {
+            return;
+        }
+        // One worker at a time. A send beyond the capacity could wait behind hanging calls, reserved for this node.
+        synchronized (destination) {
+            while (!batch.ready.isEmpty() && destination.capacity() > 0) {
+                send(batch.ready.remove(retryIsNext));
+                retryIsNext = !retryIsNext;
+            }
         }
     }
 
