@@ -41,7 +41,7 @@ final class Consumers implements Callable<Integer> {
     private int aggregates = 1_000;
 
     @Option(names = "--warm-up")
-    private Duration warmUp = Duration.ofSeconds(25);
+    private Duration warmUp = Duration.ofSeconds(75);
 
     @Option(names = "--benchmarks")
     private Path benchmarks = Path.of("benchmarks");
