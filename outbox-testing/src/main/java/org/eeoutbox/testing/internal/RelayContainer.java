@@ -10,27 +10,40 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 
 /** Starts CDI with Reactive Messaging and the relay's channels, but without capture, which needs a server. */
 public final class RelayContainer {
     private static final int ABOVE_PROPERTY_FILES = 110;
+    private static final int MAX_ATTEMPTS = 1_000;
 
     private RelayContainer() {}
 
     /** Replaces the configuration of the context class loader, and discovers the beans on the class path. */
     public static SeContainer start(Map<String, String> settings, Class<?>... moreBeans) {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        releaseConfig();
-        ConfigProviderResolver.instance()
-                .registerConfig(
-                        new SmallRyeConfigBuilder()
-                                .addDefaultInterceptors()
-                                .addDiscoveredSources()
-                                .withSources(new PropertiesConfigSource(settings, "test", ABOVE_PROPERTY_FILES))
-                                .build(),
-                        loader);
+        replaceConfig(new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
+                .addDiscoveredSources()
+                .withSources(new PropertiesConfigSource(settings, "test", ABOVE_PROPERTY_FILES))
+                .build());
         return startAnother(moreBeans);
+    }
+
+    /** Any other thread that reads the configuration between release and registration registers a default one. */
+    static void replaceConfig(Config config) {
+        ConfigProviderResolver resolver = ConfigProviderResolver.instance();
+        for (int attempt = 1; ; attempt++) {
+            releaseConfig();
+            try {
+                resolver.registerConfig(config, Thread.currentThread().getContextClassLoader());
+                return;
+            } catch (IllegalStateException alreadyRegistered) {
+                if (attempt == MAX_ATTEMPTS) {
+                    throw alreadyRegistered;
+                }
+            }
+        }
     }
 
     /** Starts a container with the configuration of the last {@link #start}, like a second node. */
