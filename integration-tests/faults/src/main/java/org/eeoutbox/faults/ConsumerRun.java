@@ -42,7 +42,7 @@ final class ConsumerRun {
     void start() throws SQLException {
         new Tables(cluster.dataSource()).open(probes.accounts());
         if (cluster.hasParkingOutages()) {
-            new ParkingOutages(cluster.dataSource()).schedule(plan);
+            script.failShippingDuring(new ParkingOutages(cluster.dataSource()).schedule(plan));
         }
         cluster.downstream().respondWith(script);
         onCall.start();

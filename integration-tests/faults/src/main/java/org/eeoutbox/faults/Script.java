@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.faults.Downstream.Call;
 import org.eeoutbox.faults.Misbehaviour.Kind;
@@ -25,6 +26,7 @@ final class Script implements Downstream.Responder {
     private final Map<Subject, Incident> incidents = new ConcurrentHashMap<>();
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
     private final long begun = System.nanoTime();
+    private volatile BooleanSupplier outage = () -> false;
 
     /** One event at one consumer. */
     record Subject(String consumer, String key) {}
@@ -48,12 +50,20 @@ final class Script implements Downstream.Responder {
         this.repairable = repairable;
     }
 
+    /** While the condition holds, shipping throws on all events that it would otherwise process, except probes. */
+    void failShippingDuring(BooleanSupplier condition) {
+        outage = condition;
+    }
+
     @Override
     public String respond(Call call) throws InterruptedException {
         Misbehaviour planned = Misbehaviour.of(seed, call);
         log.add((System.nanoTime() - begun) / 1_000_000 + " ms " + call + " " + planned.kind());
-        if (planned.kind() == Kind.NONE || !call.account().startsWith(run)) {
+        if (!call.account().startsWith(run)) {
             return Downstream.SUCCEED;
+        }
+        if (planned.kind() == Kind.NONE) {
+            return respondToHealthy(call);
         }
         Kind kind = planned.kind() == Kind.POISON && !repairable ? Kind.BROKEN : planned.kind();
         Subject subject = new Subject(call.consumer(), call.key());
@@ -74,6 +84,14 @@ final class Script implements Downstream.Responder {
             }
         }
         return fails ? Kind.THROW.word() : Downstream.SUCCEED;
+    }
+
+    private String respondToHealthy(Call call) {
+        if (call.consumer().equals(Consumers.SHIPPING) && !Probes.isProbe(call.account()) && outage.getAsBoolean()) {
+            misbehaved.put(new Subject(call.consumer(), call.key()), Kind.THROW);
+            return Kind.THROW.word();
+        }
+        return Downstream.SUCCEED;
     }
 
     private Incident incident(Subject subject, Kind kind, Misbehaviour planned) {
