@@ -10,7 +10,7 @@ import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.internal.BrokerRecord;
 import org.eeoutbox.spi.Utf8;
 
-/** Finds the aggregate of a received event, whoever has sent it. */
+/** Finds the aggregate of a received event, also of another producer. */
 final class Aggregates {
 
     /** The aggregate type of another producer's record. */
