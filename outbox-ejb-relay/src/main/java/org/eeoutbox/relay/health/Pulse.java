@@ -46,8 +46,11 @@ final class Pulse implements RelayListener {
     }
 
     Verdict ready() {
-        boolean up = looked && !storeFails;
-        return Verdict.of(up, "tables", up ? "reachable" : "not reachable");
+        if (storeFails) {
+            return Verdict.of(false, "tables", "not reachable");
+        }
+        boolean up = looked;
+        return Verdict.of(up, "tables", up ? "reachable" : "not checked yet");
     }
 
     @Override

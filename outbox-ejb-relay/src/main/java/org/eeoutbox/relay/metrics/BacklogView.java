@@ -13,8 +13,8 @@ import org.eeoutbox.spi.Backlog.Standing;
 
 /**
  * What stands in the tables, as seen some ten seconds ago. Whoever asks never waits for the database: the heartbeat looks,
- * at most once in ten seconds and for a twentieth of the time, and only while somebody asks. Safe for use by several
- * threads.
+ * at most once in ten seconds and for a twentieth of the time, while somebody asks. Gauges are refreshed once a minute
+ * even if nobody does, since a scrape may come at any time. Safe for use by several threads.
  */
 public final class BacklogView {
 
@@ -34,6 +34,7 @@ public final class BacklogView {
     private volatile Sight sight = Sight.NONE;
     private volatile boolean asked;
     private volatile long askedAt;
+    private volatile boolean exported;
     private boolean looked;
     private long lookedAt;
     private long pause;
@@ -101,7 +102,11 @@ public final class BacklogView {
      * there is a new reading. */
     public boolean look() {
         long now = clock.getAsLong();
-        if (!asked || now - askedAt > INTEREST_NANOS || looked && now - lookedAt < pause) {
+        boolean wanted = asked && now - askedAt <= INTEREST_NANOS;
+        if (!wanted && !exported) {
+            return false;
+        }
+        if (looked && now - lookedAt < (wanted || sight.now().isEmpty() ? pause : LONGEST_PAUSE_NANOS)) {
             return false;
         }
         looked = true;
@@ -121,11 +126,14 @@ public final class BacklogView {
     }
 
     /**
-     * Shows it.
+     * Reads the backlog, so that the first scrape has numbers, and registers the gauges. Call it before the first
+     * heartbeat.
      *
      * @param meter takes the numbers
      */
     public void show(Meter meter) {
+        exported = true;
+        look();
         for (String channel : channels) {
             meter.gauge(Metric.BACKLOG, value(channel, Standing::pending), channel);
             meter.gauge(Metric.OLDEST_AGE, value(channel, BacklogView::age), channel);

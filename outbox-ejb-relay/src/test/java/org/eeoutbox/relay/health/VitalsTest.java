@@ -176,4 +176,12 @@ class VitalsTest {
         vitals.listener().storeRecovered();
         assertThat(vitals.ready().up()).isTrue();
     }
+
+    @Test
+    void theTablesAreNotReportedUnreachableBeforeTheFirstPoll() {
+        Vitals vitals = vitals(false);
+        assertThat(vitals.ready().data()).containsEntry("tables", "not checked yet");
+        vitals.listener().storeFailed(new IllegalStateException());
+        assertThat(vitals.ready().data()).containsEntry("tables", "not reachable");
+    }
 }

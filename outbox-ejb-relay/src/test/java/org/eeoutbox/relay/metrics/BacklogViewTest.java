@@ -2,6 +2,7 @@ package org.eeoutbox.relay.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -57,5 +58,33 @@ class BacklogViewTest {
         assertThat(looks).hasValue(1);
         lookAfter(10);
         assertThat(looks).hasValue(2);
+    }
+
+    @Test
+    void theFirstScrapeHasNumbers() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        view.show(new MicrometerMeter(registry));
+        assertThat(registry.get("outbox.backlog").gauge().value()).isEqualTo(7);
+        assertThat(registry.get("outbox.quarantine").gauge().value()).isZero();
+    }
+
+    @Test
+    void gaugesThatNobodyScrapesAreRefreshedOnceAMinute() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        view.show(new MicrometerMeter(registry));
+        for (int second = 1; second <= 600; second++) {
+            now.addAndGet(Duration.ofSeconds(1).toNanos());
+            oldest = Duration.ofSeconds(second);
+            view.look();
+        }
+        assertThat(looks).hasValue(11);
+        assertThat(registry.get("outbox.oldest.age").gauge().value()).isEqualTo(600);
+    }
+
+    @Test
+    void withoutMetricsOrReadersNothingIsQueried() {
+        now.addAndGet(Duration.ofHours(1).toNanos());
+        view.look();
+        assertThat(looks).hasValue(0);
     }
 }
