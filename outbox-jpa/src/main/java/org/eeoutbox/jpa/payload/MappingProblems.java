@@ -38,6 +38,7 @@ final class MappingProblems {
     static List<String> of(Class<?> type, Collection<Property> properties, boolean customised) {
         List<String> problems = new ArrayList<>();
         List<String> dropped = new ArrayList<>();
+        List<Property> renamed = RenamedFields.of(type, properties);
         for (Property property : properties) {
             if (property.isTransient()) {
                 continue;
@@ -58,7 +59,9 @@ final class MappingProblems {
                                 + annotation.annotationType().getSimpleName() + " and writes " + type.getName() + "."
                                 + property.name + " into the payload as it is. Use @JsonbTransient, @JsonbProperty or"
                                 + " @JsonbTypeSerializer, or provide a PayloadSerializer bean that uses Jackson."));
-            } else if (!isIgnoredByJackson(property) && !hasGetter(property, properties)) {
+            } else if (!isIgnoredByJackson(property)
+                    && !hasGetter(property, properties)
+                    && !renamed.contains(property)) {
                 dropped.add(property.name);
             }
         }

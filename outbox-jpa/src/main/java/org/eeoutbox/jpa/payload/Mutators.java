@@ -9,6 +9,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,18 +53,23 @@ record Mutators(PropertyVisibilityStrategy writing) implements PropertyVisibilit
                 .toList();
     }
 
-    private static boolean isRead(Class<?> type, Property property) {
+    /** The names in the source of the creator's parameters that take a property. They need javac's -parameters. */
+    static List<String> parameterNames(Class<?> type, Property property) {
+        return creators(type)
+                .flatMap(creator -> Stream.of(creator.getParameters()))
+                .filter(parameter -> jsonName(parameter, parameter.getName()).equals(writtenName(property)))
+                .map(Parameter::getName)
+                .toList();
+    }
+
+    static boolean isRead(Class<?> type, Property property) {
         String name = writtenName(property);
         Field field = property.field;
         // Where Yasson chooses among the constructors of a record, it takes the one without parameters or fails.
         boolean canonical = type.isRecord()
                 && !hasCreator(type)
                 && Stream.of(type.getDeclaredConstructors()).allMatch(each -> each.getParameterCount() > 0);
-        if (canonical
-                || creators(type)
-                        .flatMap(creator -> Stream.of(creator.getParameters()))
-                        .anyMatch(parameter ->
-                                jsonName(parameter, parameter.getName()).equals(name))) {
+        if (canonical || !parameterNames(type, property).isEmpty()) {
             return true;
         }
         // Yasson calls no setter of a final field.

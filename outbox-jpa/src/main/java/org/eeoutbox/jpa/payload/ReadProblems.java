@@ -23,6 +23,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
@@ -163,12 +164,18 @@ final class ReadProblems {
                     + " record, or a nullable field behind a getter that returns the Optional.");
         }
         // A record's canonical constructor is called even where JSON-B would choose another.
-        List<String> doubtful =
-                CanonicalRecords.supports(type) ? List.of() : Mutators.doubtful(type, Property.of(type));
+        List<String> doubtful = CanonicalRecords.supports(type) ? List.of() : doubtful(type);
         return doubtful.isEmpty()
                 ? Optional.empty()
                 : Optional.of("JSON-B cannot set " + doubtful + ". Unless these are constant or derived, use a record,"
                         + " add setters and fields that are not final, or mark a constructor @JsonbCreator.");
+    }
+
+    /** A field that is restored under another name casts no doubt on computed getters. */
+    private static List<String> doubtful(Class<?> type) {
+        List<Property> properties = new ArrayList<>(Property.of(type));
+        properties.removeAll(RenamedFields.of(type, properties));
+        return Mutators.doubtful(type, properties);
     }
 
     private static boolean isOptionalField(Property property) {
