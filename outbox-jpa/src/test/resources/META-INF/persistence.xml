@@ -3,6 +3,7 @@
   <persistence-unit name="entity" transaction-type="RESOURCE_LOCAL">
     <mapping-file>META-INF/outbox-orm.xml</mapping-file>
     <class>org.eeoutbox.jpa.capture.Provider$Shouting</class>
+    <class>org.eeoutbox.jpa.capture.Provider$Blanking</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>
     <shared-cache-mode>DISABLE_SELECTIVE</shared-cache-mode>
     <validation-mode>NONE</validation-mode>

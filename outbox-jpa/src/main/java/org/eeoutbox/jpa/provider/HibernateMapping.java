@@ -30,7 +30,12 @@ record HibernateMapping(Schema schema) implements EntityMapping {
         if (columns.isEmpty()) {
             return Optional.of("outbox-hibernate, which the starters include, is not in the application");
         }
-        return columns.get().of(session, EventRow.class).stream()
+        List<Column> mapped = columns.get().of(session, EventRow.class);
+        // The mapping file leaves this one to the provider's defaults.
+        if (mapped.stream().noneMatch(column -> column.name().equalsIgnoreCase("payload"))) {
+            return Optional.of("Hibernate maps no column named payload");
+        }
+        return mapped.stream()
                 .filter(column -> !isInTable(column) || !hasRightType(column))
                 .findFirst()
                 .map(column -> "the unit's settings change the name or type of Hibernate's column " + column.table()

@@ -31,6 +31,21 @@ enum Provider {
         }
     }
 
+    /** The same for payloads. */
+    @Converter(autoApply = true)
+    public static class Blanking implements AttributeConverter<byte[], byte[]> {
+
+        @Override
+        public byte[] convertToDatabaseColumn(byte[] value) {
+            return new byte[1];
+        }
+
+        @Override
+        public byte[] convertToEntityAttribute(byte[] column) {
+            return column;
+        }
+    }
+
     EntityManagerFactory start(DataSource source, Map<String, String> settings) {
         Map<String, Object> properties = new HashMap<>(settings);
         properties.put("jakarta.persistence.nonJtaDataSource", source);

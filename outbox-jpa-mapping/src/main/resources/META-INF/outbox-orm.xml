@@ -6,6 +6,11 @@
     <table name="outbox_event"/>
     <!-- The application's default listeners and auto-applied converters must not touch events. -->
     <exclude-default-listeners/>
+    <!-- The payload is a basic attribute by default. Hibernate's metamodel generator warns of any array in <basic>. -->
+    <attribute-override name="payload">
+      <column name="payload" updatable="false" length="1000000000"/>
+    </attribute-override>
+    <convert attribute-name="payload" disable-conversion="true"/>
     <attributes>
       <id name="id">
         <column name="id"/>
@@ -44,10 +49,6 @@
       </basic>
       <basic name="headers">
         <column name="headers" updatable="false" column-definition="text"/>
-        <convert disable-conversion="true"/>
-      </basic>
-      <basic name="payload">
-        <column name="payload" updatable="false" length="1000000000"/>
         <convert disable-conversion="true"/>
       </basic>
       <basic name="occurredAt">
