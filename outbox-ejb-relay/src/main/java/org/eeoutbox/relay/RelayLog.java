@@ -23,6 +23,12 @@ public enum RelayLog {
     CHANNEL_SETTING(204, Level.WARNING, "%s"),
     /** Who takes the numbers. */
     METRICS(205, Level.INFO, "Exporting metrics through %s."),
+    /** There is no backend for metrics. */
+    NO_METRICS(
+            260,
+            Level.INFO,
+            "No metrics are exported. To export them, enable MicroProfile Metrics, Micrometer, or MicroProfile "
+                    + "Telemetry 2 with 'otel.sdk.disabled=false' and an exporter for metrics."),
     /** Something outside the outbox publishes. */
     EXTERNAL(
             206,

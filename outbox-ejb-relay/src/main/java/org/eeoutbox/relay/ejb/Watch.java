@@ -129,7 +129,7 @@ class Watch implements RelayStatus {
     }
 
     private void startMetrics(Set<String> channels, Consumer<Meter> more) {
-        optional("metrics", () -> Meters.find(beans)).ifPresent(found -> {
+        optional("metrics", this::findMeter).ifPresent(found -> {
             try {
                 RelayMetrics started = new RelayMetrics(found, channels, System::nanoTime);
                 more.accept(found);
@@ -147,6 +147,14 @@ class Watch implements RelayStatus {
                 RelayLog.WATCH_FAILED.log(e, "metrics");
             }
         });
+    }
+
+    private Optional<Meter> findMeter() {
+        Optional<Meter> found = Meters.find(beans);
+        if (found.isEmpty()) {
+            RelayLog.NO_METRICS.log();
+        }
+        return found;
     }
 
     private void measureCalls() {

@@ -21,7 +21,7 @@ public final class Meters {
      * Looks for a bean that takes numbers.
      *
      * @param beans all beans of the application
-     * @return a new meter; empty if none of the three is there, or what is there fails
+     * @return a new meter; empty if none of the three is there and enabled
      */
     public static Optional<Meter> find(Instance<Object> beans) {
         for (Function<Instance<Object>, Optional<Meter>> each : KNOWN) {
@@ -46,7 +46,9 @@ public final class Meters {
     }
 
     private static Optional<Meter> openTelemetry(Instance<Object> beans) {
-        return bean(beans, OpenTelemetry.class).map(OpenTelemetryMeter::new);
+        return bean(beans, OpenTelemetry.class)
+                .filter(OpenTelemetryMeter::exports)
+                .map(OpenTelemetryMeter::new);
     }
 
     private static <T> Optional<T> bean(Instance<Object> beans, Class<T> type) {

@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.metrics;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
@@ -9,6 +11,7 @@ import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.metrics.data.PointData;
 import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class OpenTelemetryMeterTest extends MeterContract {
 
@@ -52,5 +55,12 @@ class OpenTelemetryMeterTest extends MeterContract {
         return point(name, "channel", channel)
                 .map(point -> ((HistogramPointData) point).getSum())
                 .orElse(0.0);
+    }
+
+    /** Otherwise Prometheus' increase() would miss the first event. */
+    @Test
+    void aCounterIsExportedBeforeItMoves() {
+        meter().recorder(Metric.REJECTED, "payload");
+        assertThat(number("outbox.events.rejected", "reason", "payload")).isZero();
     }
 }
