@@ -50,6 +50,17 @@ public record ChannelProperties(
                 .or(() -> Optional.ofNullable(defaults.get(attribute)));
     }
 
+    /**
+     * Reads the attribute {@code enabled}.
+     *
+     * @return true unless it switches the channel off
+     */
+    public boolean isEnabled() {
+        return value("enabled")
+                .map(config.getConverter(Boolean.class).orElseThrow()::convert)
+                .orElse(true);
+    }
+
     private Optional<String> configured(String owner, String attribute) {
         return attribute.toLowerCase(Locale.ROOT).contains("password")
                 ? config.getOptionalValue(owner + attribute, String.class)

@@ -39,6 +39,20 @@ public final class MessagingConfig implements Config {
         channels.forEach(channel -> names.addAll(channel.keys()));
     }
 
+    /** Unlists the channels of these connectors; only before the view is shared. Their keys can still be read. */
+    MessagingConfig without(Set<String> connectors) {
+        if (!connectors.isEmpty()) {
+            names.removeIf(name -> {
+                Matcher channel = CHANNEL_PREFIX.matcher(name);
+                return channel.lookingAt()
+                        && getOptionalValue(channel.group() + ChannelProperties.CONNECTOR, String.class)
+                                .filter(connectors::contains)
+                                .isPresent();
+            });
+        }
+        return this;
+    }
+
     /**
      * SmallRye Config lists {@code ..._ORDER_EVENTS_TOPIC} as {@code ...order.events.topic}. Reactive Messaging would
      * take that for a channel "order", and fail for its lack of a connector.

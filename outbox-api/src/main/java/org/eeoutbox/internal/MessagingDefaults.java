@@ -33,6 +33,7 @@ public final class MessagingDefaults {
 
     private final Map<String, ChannelProperties> channels = new TreeMap<>();
     private final List<Redirect> redirects = new ArrayList<>();
+    private Set<String> hiddenConnectors = Set.of();
     private boolean read;
 
     /** Creates an instance without channels. */
@@ -93,9 +94,20 @@ public final class MessagingDefaults {
         channels.put(channel.prefix(), channel);
     }
 
+    /**
+     * Keeps Reactive Messaging from creating the channels of some connectors.
+     *
+     * @param connectors their names
+     */
+    public synchronized void hide(Set<String> connectors) {
+        hiddenConnectors = Set.copyOf(connectors);
+    }
+
     private synchronized Config viewOf(Config base) {
         read = true;
-        return channels.isEmpty() ? base : new MessagingConfig(base, channels.values());
+        return channels.isEmpty() && hiddenConnectors.isEmpty()
+                ? base
+                : new MessagingConfig(base, channels.values()).without(hiddenConnectors);
     }
 
     private record Redirect(Class<?> factory, Set<Annotation> original, View view) {

@@ -89,6 +89,8 @@ public enum RelayLog {
             Level.WARNING,
             "Topic '%s' rejects this node's timestamps, so records now get the broker's time. Synchronise the"
                     + " clocks. %s"),
+    /** The outbox calls a connector itself. */
+    DIRECT(224, Level.INFO, "Channel '%s' uses the connector '%s' directly, without Reactive Messaging."),
     /** A fault in the relay or its surroundings. */
     WORKER_FAILED(230, Level.ERROR, "Unexpected error in a worker of channel '%s'; the worker continues.%s"),
     /** The heartbeat went wrong. */

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.Converter;
+import org.eeoutbox.internal.ChannelProperties;
 import org.eeoutbox.internal.MessagingConfig;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.KnownKeys;
@@ -29,13 +30,19 @@ import org.eeoutbox.spi.MessagingKeys;
 record ChannelConfig(Config config, Map<String, String> given, List<String> prefixes) implements Config {
 
     static Config of(ChannelSettings channel, Map<String, String> overrides) {
-        Map<String, String> given = new HashMap<>(overrides);
-        given.put("channel-name", channel.name());
         Config config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelConfig.class));
+        return of(channel.name(), channel.properties(config), overrides);
+    }
+
+    static Config of(String name, ChannelProperties channel, Map<String, String> overrides) {
+        Map<String, String> given = new HashMap<>(overrides);
+        given.put("channel-name", name);
         return new ChannelConfig(
-                new MessagingConfig(config, List.of(channel.properties(config))),
+                new MessagingConfig(channel.config(), List.of(channel)),
                 given,
-                List.of(MessagingKeys.channel(channel.name()), MessagingKeys.connector(channel.connector())));
+                List.of(
+                        channel.prefix(),
+                        MessagingKeys.connector(channel.value("connector").orElseThrow())));
     }
 
     @Override

@@ -31,6 +31,7 @@ final class ChannelConnector {
 
     private final ChannelSettings channel;
     private final Instance<Object> beans;
+    private final @Nullable Sink direct;
     private final @Nullable ConnectorControl control;
     private final Map<String, String> overrides = new HashMap<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
@@ -38,13 +39,18 @@ final class ChannelConnector {
     /** The instance behind the newest connection; null while that is the wired one. */
     private @Nullable Object instance;
 
-    ChannelConnector(ChannelSettings channel, Instance<Object> beans) {
+    /** A direct sink takes the place of the emitter. */
+    ChannelConnector(ChannelSettings channel, Instance<Object> beans, @Nullable Sink direct) {
         this.channel = channel;
         this.beans = beans;
+        this.direct = direct;
         this.control = channel.bound().control().orElse(null);
     }
 
     Sink first() {
+        if (direct != null) {
+            return direct;
+        }
         boolean isolated = control != null && control.isolated();
         Optional<Sink> own = isolated ? attempt("isolate", this::connect) : Optional.empty();
         return own.orElseGet(() -> new Sink.Wired(
@@ -56,7 +62,7 @@ final class ChannelConnector {
 
     /** Empty if the connector is not SmallRye's, or fails. */
     Optional<Sink> next() {
-        return attempt("reconnect", () -> control == null && find().isEmpty() ? null : connect());
+        return attempt("reconnect", () -> direct != null || (control == null && find().isEmpty()) ? null : connect());
     }
 
     /** Whether the binding wants the current client replaced at once. */

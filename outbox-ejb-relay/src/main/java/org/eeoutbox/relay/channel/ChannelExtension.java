@@ -12,12 +12,12 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.ChannelProperties;
 import org.eeoutbox.internal.MessagingDefaults;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
@@ -47,7 +48,7 @@ import org.eeoutbox.spi.broker.BoundChannel;
 
 /**
  * Finds the channels that the application's events leave through, checks them and the relay's own settings, and gives
- * each channel an emitter. What is wrong fails the deployment. A container service; not for use by applications.
+ * each channel an emitter or a direct connection. What is wrong fails the deployment. A container service; not for use by applications.
  */
 public class ChannelExtension implements Extension {
 
@@ -55,11 +56,13 @@ public class ChannelExtension implements Extension {
 
     private final Set<Outboxed> events = new HashSet<>();
     private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
-    private final List<OutboxConfigurationException> problems = new ArrayList<>();
+    private final List<OutboxConfigurationException> problems = new CopyOnWriteArrayList<>();
     private final ConsumerDiscovery consumers = new ConsumerDiscovery();
     private final ChannelUsers users = new ChannelUsers();
     private final ConfigurationMaps maps = new ConfigurationMaps();
     private final MessagingDefaults defaults = new MessagingDefaults();
+    private final MessagingEnvironment environment = new MessagingEnvironment();
+    private final DirectChannels direct = new DirectChannels(environment);
 
     private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
     private RelayMode mode = RelayMode.POLLING;
@@ -67,6 +70,7 @@ public class ChannelExtension implements Extension {
     private ConsumerRoutes routes;
     private OutboxChannels channels;
     private ConsumerWiring wiring;
+    private UnfedChannels unfed;
 
     /** For the container. */
     public ChannelExtension() {}
@@ -88,6 +92,7 @@ public class ChannelExtension implements Extension {
                 type.veto();
             }
         } else if (MESSAGING_IS_THERE) {
+            environment.add(type.getAnnotatedType());
             users.add(type.getAnnotatedType());
             consumers.type(type);
         }
@@ -107,14 +112,17 @@ public class ChannelExtension implements Extension {
 
     void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
-        routes = new ConsumerRoutes(consumers, config);
+        routes = new ConsumerRoutes(consumers, config, environment::isDirect);
         channels = new OutboxChannels(config);
-        wiring = new ConsumerWiring(routes, config);
+        wiring = new ConsumerWiring(routes, config, direct);
+        unfed = new UnfedChannels(environment, config);
+        defaults.hide(environment.directConnectors());
         attempt(() -> {
             mode = RelayMode.of(config);
             routes.plan(names().stream()
                     .filter(name -> mode == RelayMode.POLLING || !users.uses(name))
                     .collect(Collectors.toSet()));
+            routes.subscriptions().keySet().forEach(channel -> unfed.requireIncoming(routes.source(channel)));
             if (mode == RelayMode.POLLING) {
                 read();
             } else {
@@ -122,9 +130,22 @@ public class ChannelExtension implements Extension {
             }
         });
         if (problems.isEmpty()) {
-            channels.ofBrokers().forEach(channel -> Holders.addEmitter(discovery, channel.name()));
-            routes.subscriptions().forEach((channel, source) -> Holders.addStream(discovery, channel, source));
+            addHolders(discovery);
         }
+    }
+
+    private void addHolders(AfterTypeDiscovery discovery) {
+        for (ChannelSettings channel : channels.ofBrokers()) {
+            if (!environment.isDirect(channel.connector())) {
+                Holders.addEmitter(discovery, channel.name());
+            }
+        }
+        routes.subscriptions().forEach((channel, source) -> {
+            ChannelProperties properties = routes.source(channel);
+            if (properties.value("connector").filter(environment::isDirect).isEmpty()) {
+                Holders.addStream(discovery, channel, source);
+            }
+        });
     }
 
     private void read() {
@@ -138,8 +159,10 @@ public class ChannelExtension implements Extension {
             problems.add(new OutboxConfigurationException(
                     "Publishing needs Reactive Messaging, which is missing: on Payara add"
                             + " outbox-smallrye, on WildFly enable the subsystem, on Open Liberty enable the"
-                            + " feature mpReactiveMessaging-3.0. If another server publishes, set '"
-                            + RelayMode.KEY + "' to 'off'."));
+                            + " feature mpReactiveMessaging-3.0. Or use outbox-starter-local, which needs none of them."
+                            + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'."));
+        } else {
+            names.forEach(unfed::requireOutgoing);
         }
         channels.read(names, this::isLocal, users, problems::add);
     }
@@ -163,7 +186,15 @@ public class ChannelExtension implements Extension {
     }
 
     void consumer(@Observes ProcessManagedBean<?> event) {
+        environment.add(event);
         attempt(() -> consumers.bean(event));
+        if (MESSAGING_IS_THERE && problems.isEmpty()) {
+            attempt(() -> unfed.requireFed(event.getAnnotatedBeanClass()));
+        }
+    }
+
+    void connector(@Observes ProcessBeanAttributes<?> event) {
+        environment.detach(event);
     }
 
     void messagingConfig(@Observes ProcessInjectionPoint<?, Instance<Config>> point) {
@@ -189,9 +220,13 @@ public class ChannelExtension implements Extension {
         routes.configure(defaults, name -> maps.find(name, beans), mode == RelayMode.POLLING);
         channels.complete(
                 new ChannelReader(
-                        config, name -> maps.find(name, beans), RelayLog.CHANNEL_SETTING::log, defaults.isActive()),
+                        config,
+                        name -> maps.find(name, beans),
+                        RelayLog.CHANNEL_SETTING::log,
+                        connector -> defaults.isActive() || environment.isDirect(connector)),
                 routes.parkedChannels());
         channels.ofBrokers().forEach(channel -> defaults.put(channel.properties(config)));
+        direct.open(channels.ofBrokers(), routes, config, beans);
     }
 
     /** With the priority at which SmallRye's connectors close theirs, while Vert.x still runs. */
@@ -244,7 +279,7 @@ public class ChannelExtension implements Extension {
      */
     public Publisher publisher(Instance<Object> beans) {
         ChannelPublisher publisher = channels.settings()
-                .map(settings -> ChannelPublisher.of(channels.ofBrokers(), settings, beans))
+                .map(settings -> ChannelPublisher.of(channels.ofBrokers(), settings, beans, direct))
                 .orElse(new ChannelPublisher(Map.of()));
         senders.addAll(publisher.senders().values());
         return publisher;

@@ -11,11 +11,14 @@ import org.eeoutbox.relay.engine.Publisher;
 /** Routes events to the senders of their channels. Thread-safe. */
 record ChannelPublisher(Map<String, ChannelSender> senders) implements Publisher {
 
-    static ChannelPublisher of(List<ChannelSettings> channels, RelaySettings settings, Instance<Object> beans) {
+    static ChannelPublisher of(
+            List<ChannelSettings> channels, RelaySettings settings, Instance<Object> beans, DirectChannels direct) {
         Map<String, ChannelSender> senders = new HashMap<>();
         for (ChannelSettings channel : channels) {
             ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
-            senders.put(channel.name(), new ChannelSender(channel, settings.source(), beans, buffer));
+            ChannelConnector connector = new ChannelConnector(
+                    channel, beans, direct.sink(channel.name()).orElse(null));
+            senders.put(channel.name(), new ChannelSender(channel, settings.source(), connector, buffer));
         }
         return new ChannelPublisher(senders);
     }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -27,10 +28,10 @@ final class ChannelReader {
     private final Config config;
     private final Attributes.Sources sources;
     private final List<BrokerBinding> bindings = bindings();
-    private final boolean withDefaults;
+    private final Predicate<String> takesDefaults;
 
     ChannelReader(Config config, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {
-        this(config, maps, warnings, true);
+        this(config, maps, warnings, connector -> true);
     }
 
     /** Where defaults cannot reach the connector, the application has to set everything that is required. */
@@ -38,8 +39,8 @@ final class ChannelReader {
             Config config,
             Function<String, Map<String, Object>> maps,
             Consumer<String> warnings,
-            boolean withDefaults) {
-        this.withDefaults = withDefaults;
+            Predicate<String> takesDefaults) {
+        this.takesDefaults = takesDefaults;
         this.config = config;
         this.sources = new Attributes.Sources(new ConfigReader(config), maps, warnings);
     }
@@ -66,6 +67,7 @@ final class ChannelReader {
                                 + "', such as outbox-kafka, add an @Incoming"
                                 + " consumer for local delivery, or give the events another"
                                 + " channel: in @Outboxed, in 'outbox.event...', or with 'outbox.default-channel'."));
+        boolean withDefaults = takesDefaults.test(connector);
         if (!withDefaults) {
             requireListed(MessagingKeys.channel(channel), key);
         }

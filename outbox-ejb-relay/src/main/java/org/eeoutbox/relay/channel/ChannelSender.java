@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.channel;
 
-import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -34,10 +33,10 @@ final class ChannelSender {
 
     private boolean closed;
 
-    ChannelSender(ChannelSettings channel, String source, Instance<Object> beans, ConnectorBuffer firstBuffer) {
+    ChannelSender(ChannelSettings channel, String source, ChannelConnector connector, ConnectorBuffer firstBuffer) {
         this.channel = channel;
         this.cloudEvent = new CloudEventAttributes(source);
-        this.connector = new ChannelConnector(channel, beans);
+        this.connector = connector;
         this.firstBuffer = firstBuffer;
         this.destinations = channel.bound()
                 .template()

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.eeoutbox.OutboxConfigurationException;
@@ -65,6 +66,11 @@ final class ChannelUsers {
             throw new OutboxConfigurationException("The channel '" + channel + "' belongs to the outbox, and the"
                     + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
         }
+    }
+
+    /** Passes each channel with a description of its user. */
+    void forEach(BiConsumer<String, String> action) {
+        users.forEach(action);
     }
 
     boolean uses(String channel) {

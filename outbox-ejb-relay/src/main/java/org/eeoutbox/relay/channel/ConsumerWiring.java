@@ -21,11 +21,13 @@ public final class ConsumerWiring {
 
     private final ConsumerRoutes routes;
     private final Config config;
+    private final DirectChannels direct;
     private @Nullable Dispatcher dispatcher;
 
-    ConsumerWiring(ConsumerRoutes routes, Config config) {
+    ConsumerWiring(ConsumerRoutes routes, Config config, DirectChannels direct) {
         this.routes = routes;
         this.config = config;
+        this.direct = direct;
     }
 
     /** The dispatcher for all typed consumers. */
@@ -52,7 +54,13 @@ public final class ConsumerWiring {
     public void subscribe(DeliveryEngine engine, Instance<Object> beans) {
         for (String channel : routes.subscriptions().keySet()) {
             engine.subscribe(
-                    channel, beans.select(StreamHolder.class, new OutboxChannel.Literal(channel)).get().stream());
+                    channel,
+                    direct.stream(channel)
+                            .orElseGet(() ->
+                                    beans
+                                            .select(StreamHolder.class, new OutboxChannel.Literal(channel))
+                                            .get()
+                                            .stream()));
         }
     }
 }

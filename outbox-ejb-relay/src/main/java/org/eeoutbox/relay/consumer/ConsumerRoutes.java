@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
@@ -38,6 +39,7 @@ public final class ConsumerRoutes {
 
     private final ConsumerDiscovery discovery;
     private final Config config;
+    private final Predicate<String> isDirect;
     private final Map<String, Route> routes = new TreeMap<>();
     private final Map<String, ConsumerSettings> consumerSettings = new TreeMap<>();
     private final List<ConsumerBinding> bindings =
@@ -45,10 +47,11 @@ public final class ConsumerRoutes {
                     .map(ServiceLoader.Provider::get)
                     .toList();
 
-    /** Starts without routes. */
-    public ConsumerRoutes(ConsumerDiscovery discovery, Config config) {
+    /** Starts without routes. {@code isDirect} selects the connectors that Reactive Messaging does not wire. */
+    public ConsumerRoutes(ConsumerDiscovery discovery, Config config, Predicate<String> isDirect) {
         this.discovery = discovery;
         this.config = config;
+        this.isDirect = isDirect;
     }
 
     /** Chooses the routes and takes their methods over, after type discovery. Throws for a consumer that cannot work. */
@@ -76,7 +79,10 @@ public final class ConsumerRoutes {
             boolean raw = binding(incoming)
                     .filter(each -> each.deliversRawPayloads(settings(channel, incoming, ConsumerRoutes::noMaps)))
                     .isPresent();
-            return discovery.isTyped(channel, raw) ? Optional.of(Route.CONNECTOR) : Optional.empty();
+            boolean direct = incoming.value("connector").filter(isDirect).isPresent()
+                    && discovery.methodsOf(channel).stream()
+                            .allMatch(each -> each.unsupported().isEmpty());
+            return direct || discovery.isTyped(channel, raw) ? Optional.of(Route.CONNECTOR) : Optional.empty();
         }
         if (!ofOutbox && discovery.isTyped(channel, false)) {
             throw problem(
@@ -125,11 +131,7 @@ public final class ConsumerRoutes {
     public Map<String, String> subscriptions() {
         Map<String, String> subscriptions = new TreeMap<>();
         for (String channel : routes.keySet()) {
-            if (!isLocal(channel)
-                    && source(channel, ConsumerRoutes::noMaps)
-                            .value("enabled")
-                            .map(config.getConverter(Boolean.class).orElseThrow()::convert)
-                            .orElse(true)) {
+            if (!isLocal(channel) && source(channel).isEnabled()) {
                 subscriptions.put(channel, sourceName(channel));
             }
         }
@@ -229,6 +231,11 @@ public final class ConsumerRoutes {
 
     private String sourceName(String channel) {
         return routes.get(channel) == Route.LOOPBACK ? channel + LOOPBACK : channel;
+    }
+
+    /** The incoming channel of a subscription, without the attributes from SmallRye's configuration maps. */
+    public ChannelProperties source(String channel) {
+        return source(channel, ConsumerRoutes::noMaps);
     }
 
     private ChannelProperties source(String channel, Function<String, Map<String, Object>> maps) {

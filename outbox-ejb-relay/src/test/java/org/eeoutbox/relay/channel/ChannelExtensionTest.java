@@ -307,10 +307,11 @@ class ChannelExtensionTest {
         start(connectorWide());
         AtomicLong now = new AtomicLong();
         Instance<Object> beans = container.getBeanManager().createInstance();
+        ChannelSettings orders = new ChannelSettings("orders", "keeping-kafka", Configured.bound(connectorWide()));
         ChannelSender sender = new ChannelSender(
-                new ChannelSettings("orders", "keeping-kafka", Configured.bound(connectorWide())),
+                orders,
                 "/shop",
-                beans,
+                new ChannelConnector(orders, beans, null),
                 new ConnectorBuffer(Duration.ofSeconds(10), now::get));
         KeepingConnector connector = keepingConnector();
         int wired = connector.connections();

@@ -48,7 +48,7 @@ class ChannelReaderTest {
     }
 
     private void readWithoutDefaults(Config config) {
-        new ChannelReader(config, this::map, warnings::add, false).read("orders");
+        new ChannelReader(config, this::map, warnings::add, connector -> false).read("orders");
     }
 
     @ParameterizedTest

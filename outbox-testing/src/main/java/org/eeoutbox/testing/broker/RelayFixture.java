@@ -75,6 +75,15 @@ public abstract class RelayFixture {
         return List.of();
     }
 
+    /**
+     * Chooses who feeds the connector.
+     *
+     * @return {@code true} by default; {@code false} hides SmallRye, so that the relay calls one of its own connectors
+     */
+    protected boolean usesReactiveMessaging() {
+        return true;
+    }
+
     @BeforeEach
     final void createTables() throws SQLException {
         tables.create();
@@ -95,8 +104,11 @@ public abstract class RelayFixture {
         values.put("outbox.attempts.min-delay", "PT0.1S");
         values.putAll(settings);
 
-        container = RelayContainer.start(
-                values, Stream.concat(beans().stream(), Stream.of(moreBeans)).toArray(Class<?>[]::new));
+        Class<?>[] classes =
+                Stream.concat(beans().stream(), Stream.of(moreBeans)).toArray(Class<?>[]::new);
+        container = usesReactiveMessaging()
+                ? RelayContainer.start(values, classes)
+                : RelayContainer.startWithoutMessaging(values, classes);
         ChannelExtension extension = container.getBeanManager().getExtension(ChannelExtension.class);
         var beans = container.getBeanManager().createInstance();
         relay = new Relay(

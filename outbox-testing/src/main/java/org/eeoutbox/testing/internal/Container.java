@@ -124,6 +124,7 @@ public final class Container implements AutoCloseable {
                 .property(ConfigurationKey.CONCURRENT_DEPLOYMENT.get(), false)
                 .property(ConfigurationKey.PRELOADER_THREAD_POOL_SIZE.get(), 0)
                 .addBeanClass(Demarcation.class)
+                .addBeanClass(NoMessaging.class)
                 .addExtension(new ServerBeans());
         deployment.beans().forEach(builder::addBeanClass);
         ServiceLoader.load(Extension.class).stream()

@@ -1,0 +1,123 @@
+package org.eeoutbox.relay.channel;
+
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns during CDI's discovery whether the application has an implementation of Reactive Messaging, and which of the
+ * outbox's own connectors the outbox feeds directly. Thread-safe.
+ *
+ * <p>That is all of them if there is no implementation, or if the modules of an EAR share the outbox: servers wire
+ * Reactive Messaging for one module. It is also a connector that several WARs of an EAR contain, which the server's
+ * implementation would find ambiguous.
+ */
+@NullMarked
+final class MessagingEnvironment {
+
+    private static final String OWN_PREFIX = "outbox-";
+    private static final String SMALLRYE = "io.smallrye.reactive.messaging.providers.";
+
+    private final Map<Class<?>, String> ownConnectors = new HashMap<>();
+    private final Map<String, Bean<?>> beans = new HashMap<>();
+    private final Set<String> inOtherWars = new HashSet<>();
+    private final Set<ClassLoader> loaders = Collections.newSetFromMap(new IdentityHashMap<>());
+    private boolean implemented;
+    private boolean shared;
+
+    static boolean isOwn(String connector) {
+        return connector.startsWith(OWN_PREFIX);
+    }
+
+    /** Needs the API of Reactive Messaging. */
+    synchronized void add(AnnotatedType<?> type) {
+        Class<?> javaClass = type.getJavaClass();
+        ClassLoader loader = javaClass.getClassLoader();
+        if (loader != null && loaders.add(loader)) {
+            shared |= sharesOutbox(loader);
+        }
+        Connector connector = type.getAnnotation(Connector.class);
+        if (connector != null && isOwn(connector.value())) {
+            if (isOfAnotherWar(loader)) {
+                inOtherWars.add(connector.value());
+            } else {
+                ownConnectors.put(javaClass, connector.value());
+            }
+        }
+        implemented = implemented || (isOfImplementation(type) && !isOfAnotherWar(loader));
+    }
+
+    private static boolean isOfImplementation(AnnotatedType<?> type) {
+        return type.getJavaClass().getName().startsWith(SMALLRYE)
+                || type.getMethods().stream()
+                        .anyMatch(method -> method.isAnnotationPresent(Produces.class)
+                                && method.isAnnotationPresent(Channel.class));
+    }
+
+    private static boolean isOfAnotherWar(@Nullable ClassLoader loader) {
+        return loader != null && ApplicationLoader.isOfAnother(MessagingEnvironment.class, loader);
+    }
+
+    /** Nothing outside a WAR sees its classes. */
+    private static boolean sharesOutbox(ClassLoader loader) {
+        Class<?> ours = MessagingEnvironment.class;
+        try {
+            return !loader.equals(ours.getClassLoader()) && Class.forName(ours.getName(), false, loader) == ours;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
+    }
+
+    synchronized boolean isImplemented() {
+        return implemented;
+    }
+
+    synchronized boolean isDirect(String connector) {
+        return ownConnectors.containsValue(connector) && (!implemented || shared || inOtherWars.contains(connector));
+    }
+
+    synchronized Set<String> directConnectors() {
+        return ownConnectors.values().stream().filter(this::isDirect).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Hides a direct connector from Reactive Messaging. It stays a bean, for its observers and its life cycle. */
+    synchronized void detach(ProcessBeanAttributes<?> event) {
+        if (implemented && event.getAnnotated() instanceof AnnotatedType<?> type) {
+            String connector = ownConnectors.get(type.getJavaClass());
+            if (connector != null && isDirect(connector)) {
+                event.configureBeanAttributes()
+                        .types(type.getJavaClass(), Object.class)
+                        .qualifiers(Any.Literal.INSTANCE);
+            }
+        }
+    }
+
+    /** Collected during discovery: on Payara an extension's bean manager does not resolve the application's beans. */
+    synchronized void add(ProcessManagedBean<?> event) {
+        String connector = ownConnectors.get(event.getBean().getBeanClass());
+        if (connector != null) {
+            beans.put(connector, event.getBean());
+        }
+    }
+
+    synchronized Optional<Bean<?>> bean(String connector) {
+        return Optional.ofNullable(beans.get(connector));
+    }
+}

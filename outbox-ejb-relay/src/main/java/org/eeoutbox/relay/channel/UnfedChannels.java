@@ -1,0 +1,110 @@
+package org.eeoutbox.relay.channel;
+
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ChannelProperties;
+import org.eeoutbox.internal.ConsumerSignature;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.MessagingKeys;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds what only Reactive Messaging could serve, where it does not. Each check throws with the cause and the fix. */
+@NullMarked
+record UnfedChannels(MessagingEnvironment environment, Config config) {
+
+    private static final String CONNECTOR = "connector";
+    private static final String MISSING = "needs Reactive Messaging, which this application lacks. To add it, use"
+            + " outbox-starter-payara on Payara and GlassFish; use outbox-starter and enable the subsystem on WildFly,"
+            + " or the feature mpReactiveMessaging-3.0 on Open Liberty.";
+
+    /** Checks the connector of a channel that the relay publishes to. */
+    void requireOutgoing(String channel) {
+        requireConnector(outgoing(channel), "To publish without it, use outbox-kafka, outbox-jms or outbox-rabbitmq.");
+    }
+
+    /** Checks the connector that feeds a channel's typed consumers. */
+    void requireIncoming(ChannelProperties source) {
+        requireConnector(source, "Only outbox-jms and outbox-rabbitmq consume without it.");
+    }
+
+    private void requireConnector(ChannelProperties channel, String alternative) {
+        Optional<String> connector = channel.value(CONNECTOR);
+        if (environment.isImplemented() || connector.isEmpty() || environment.isDirect(connector.get())) {
+            return;
+        }
+        String name = connector.get();
+        String subject = "The channel '" + channel.prefix() + "*' has the connector '" + name + "', which ";
+        throw new OutboxConfigurationException(
+                MessagingEnvironment.isOwn(name)
+                        ? subject + "is not in the application or cannot be loaded. Add the dependency org.eeoutbox:"
+                                + name + " with its dependencies, beside outbox-starter-local."
+                        : subject + MISSING + " " + alternative);
+    }
+
+    /** Checks an enabled bean, once the outbox has taken its typed consumers over. */
+    void requireFed(AnnotatedType<?> bean) {
+        if ((environment.isImplemented() && environment.directConnectors().isEmpty())
+                || ApplicationLoader.isOfAnother(
+                        UnfedChannels.class, bean.getJavaClass().getClassLoader())) {
+            return;
+        }
+        for (AnnotatedMethod<?> method : bean.getMethods()) {
+            String consumer = "@Incoming at " + bean.getJavaClass().getName() + "."
+                    + method.getJavaMember().getName();
+            method.getAnnotations().stream()
+                    .filter(ConsumerSignature::isIncoming)
+                    .flatMap(incoming -> ConsumerSignature.channels(incoming).stream())
+                    .forEach(channel -> requireFed(channel, consumer, incomingAdvice(channel)));
+        }
+        ChannelUsers users = new ChannelUsers();
+        users.add(bean);
+        users.forEach((channel, user) ->
+                requireFed(channel, user, "Fire an @Outboxed event, and consume it with @Incoming, instead."));
+    }
+
+    private String incomingAdvice(String channel) {
+        Optional<String> connector = incoming(channel).value(CONNECTOR);
+        if (connector.isEmpty()) {
+            return "No @Outboxed event names that channel, and '" + MessagingKeys.incoming(channel)
+                    + "connector' is not set; check its name.";
+        }
+        return environment.isDirect(connector.get())
+                ? "The outbox calls only methods that take an event's class, String, byte[] or a Message of one, return"
+                        + " void or a CompletionStage, and are not @Outgoing."
+                : "Only outbox-jms and outbox-rabbitmq consume without it.";
+    }
+
+    private void requireFed(String channel, String user, String advice) {
+        ChannelProperties incoming = incoming(channel);
+        ChannelProperties outgoing = outgoing(channel);
+        if (!incoming.isEnabled() || !outgoing.isEnabled()) {
+            return;
+        }
+        String subject = "Nothing would serve the channel '" + channel + "' of " + user + ": ";
+        if (!environment.isImplemented()) {
+            if (incoming.value(CONNECTOR).filter(MessagingEnvironment::isOwn).isPresent()) {
+                requireIncoming(incoming);
+            }
+            throw new OutboxConfigurationException(subject + "it " + MISSING + " " + advice);
+        }
+        if (Stream.of(incoming, outgoing)
+                .flatMap(each -> each.value(CONNECTOR).stream())
+                .anyMatch(environment::isDirect)) {
+            throw new OutboxConfigurationException(
+                    subject + "in this EAR the outbox feeds its connector, not Reactive Messaging. " + advice);
+        }
+    }
+
+    private ChannelProperties incoming(String channel) {
+        return new ChannelProperties(config, MessagingKeys.incoming(channel), Map.of());
+    }
+
+    private ChannelProperties outgoing(String channel) {
+        return new ChannelProperties(config, MessagingKeys.channel(channel), Map.of());
+    }
+}
