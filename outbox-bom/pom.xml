@@ -101,6 +101,11 @@
       </dependency>
       <dependency>
         <groupId>org.eeoutbox</groupId>
+        <artifactId>outbox-starter-local</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eeoutbox</groupId>
         <artifactId>outbox-starter-payara</artifactId>
         <version>${project.version}</version>
       </dependency>

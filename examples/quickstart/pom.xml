@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-starter-payara</artifactId>
+      <artifactId>outbox-starter-local</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>

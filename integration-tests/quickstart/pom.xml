@@ -31,6 +31,13 @@
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-tests-quickstart-local</artifactId>
+      <version>${project.version}</version>
+      <type>war</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-lab</artifactId>
       <scope>test</scope>
     </dependency>
@@ -70,7 +77,7 @@
     </dependency>
   </dependencies>
 
-  <!-- The quickstart has no parent. This module compiles its sources with the project's checks, against the working tree. -->
+  <!-- The quickstart as it is after the step to Kafka on Payara. Many tests take their jars from this WAR. -->
   <build>
     <finalName>shop</finalName>
     <resources>

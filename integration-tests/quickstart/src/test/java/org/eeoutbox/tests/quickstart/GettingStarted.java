@@ -15,6 +15,9 @@ final class GettingStarted {
     static final String CONFIG = "META-INF/microprofile-config.properties";
 
     /** The quickstart, built against the working tree. */
+    static final Path LOCAL_WAR = CHECKOUT.resolve("integration-tests/quickstart-local/target/shop.war");
+
+    /** The same with {@code outbox-starter-payara}. */
     static final Path WAR = Path.of("target/shop.war").toAbsolutePath();
 
     private GettingStarted() {}

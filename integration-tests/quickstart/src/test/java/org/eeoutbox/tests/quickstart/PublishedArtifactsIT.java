@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.assertj.core.api.ThrowingConsumer;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Maven;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deploys a clone of the last commit, and builds the quickstart against it outside the checkout. */
 class PublishedArtifactsIT {
     private static final String VERSION = System.getProperty("outbox.tests.version");
+    private static final String STARTER = "outbox-starter-local";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path directory;
@@ -71,10 +71,7 @@ class PublishedArtifactsIT {
 
     @Test
     void onPayaraMicroFromTheInstalledClone() throws Exception {
-        Path war = build(installed, pom -> pom);
-
-        assertDeliversLocallyThenToKafka(
-                war, each -> ShopClient.assertDeliversOnPayara(each, each.resolveSibling("payara")));
+        assertDeliversLocallyThenToKafka(Server.PAYARA_MICRO, Server.PAYARA_MICRO, "outbox-starter-payara");
     }
 
     @Test
@@ -94,7 +91,8 @@ class PublishedArtifactsIT {
                         .orElseThrow();
         Path war = build(
                 Maven.withoutOutbox(directory.resolve("empty")),
-                pom -> pom.replace("<version>" + VERSION + "</version>", exclusions)
+                pom -> pom.replace(STARTER, "outbox-starter-payara")
+                        .replace("<version>" + VERSION + "</version>", exclusions)
                         .replace("<build>", repository + "<build>"));
 
         assertThat(war.resolveSibling("shop/WEB-INF/lib"))
@@ -120,19 +118,21 @@ class PublishedArtifactsIT {
 
     @Test
     void onWildFly() throws Exception {
-        assertDeliversLocallyThenToKafka(
-                buildForOtherServers(), war -> OtherServers.assertDeliversOnWildFly(war, directory));
+        assertDeliversLocallyThenToKafka(Server.WILDFLY, Server.WILDFLY_WITH_MESSAGING, "outbox-starter");
     }
 
     @Test
     void onOpenLiberty() throws Exception {
-        assertDeliversLocallyThenToKafka(
-                buildForOtherServers(), war -> OtherServers.assertDeliversOnLiberty(war, directory));
+        assertDeliversLocallyThenToKafka(Server.LIBERTY, Server.LIBERTY_WITH_MESSAGING, "outbox-starter");
     }
 
-    private static void assertDeliversLocallyThenToKafka(Path war, ThrowingConsumer<Path> server) throws IOException {
-        server.accept(war);
+    private static void assertDeliversLocallyThenToKafka(Server plain, Server forKafka, String kafkaStarter)
+            throws Exception {
+        Path local = build(installed, pom -> pom);
+        assertThat(Files.size(local)).isLessThanOrEqualTo(2_000_000);
+        plain.run(local, local.getParent(), ShopClient::assertDelivers);
 
+        Path war = build(installed, pom -> pom.replace(STARTER, kafkaStarter));
         try (KafkaBroker kafka = KafkaBroker.builder().fast().start();
                 KafkaConsumer<String, String> topic = new KafkaConsumer<>(
                         Map.of("bootstrap.servers", kafka.bootstrapServers(), "auto.offset.reset", "earliest"),
@@ -140,19 +140,16 @@ class PublishedArtifactsIT {
                         new StringDeserializer())) {
             kafka.createTopic("orders", 1);
             String config = GettingStarted.kafkaConfig(kafka.bootstrapServers());
-            server.accept(War.copy(war, war.resolveSibling("kafka"))
-                    .withResource(GettingStarted.CONFIG, config)
-                    .path());
+            forKafka.run(
+                    new War(war).withResource(GettingStarted.CONFIG, config).path(),
+                    war.getParent(),
+                    ShopClient::assertDelivers);
 
             topic.assign(List.of(new TopicPartition("orders", 0)));
             assertThat(topic.poll(ShopClient.TIMEOUT))
                     .isNotEmpty()
                     .allSatisfy(record -> assertThat(record.value()).contains("\"total\":19.99"));
         }
-    }
-
-    private static Path buildForOtherServers() throws Exception {
-        return build(installed, pom -> pom.replace("outbox-starter-payara", "outbox-starter"));
     }
 
     /** Creates the files of getting started, which {@link SamplesTest} compares with the quickstart, in an empty folder. */

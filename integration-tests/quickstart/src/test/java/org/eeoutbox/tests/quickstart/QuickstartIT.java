@@ -1,5 +1,9 @@
 package org.eeoutbox.tests.quickstart;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -8,6 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 class QuickstartIT {
     @Test
     void deliversInProcessOnPayaraMicro(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        ShopClient.assertDeliversOnPayara(GettingStarted.WAR, directory);
+        ShopClient.assertDeliversOnPayara(GettingStarted.LOCAL_WAR, directory);
+    }
+
+    @Test
+    void theWarIsAtMostTwoMegabytes() throws IOException {
+        assertThat(Files.size(GettingStarted.LOCAL_WAR)).isLessThanOrEqualTo(2_000_000);
+        assertThat(GettingStarted.LOCAL_WAR.resolveSibling("shop/WEB-INF/lib"))
+                .isDirectoryContaining("glob:**/outbox-starter-local-*.jar")
+                .isDirectoryNotContaining("glob:**/*{smallrye,mutiny,vertx,netty,kafka}*.jar");
     }
 }

@@ -17,6 +17,8 @@ import org.eeoutbox.lab.RabbitMqBroker;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The quickstart's unchanged sources on RabbitMQ, without Kafka's jars. Each server starts while the broker is down. */
 class RabbitMqIT extends ConnectorContract {
@@ -77,6 +79,16 @@ class RabbitMqIT extends ConnectorContract {
         assertThat(Files.readString(log))
                 .contains("OUTBOX-512", "the queue 'billing.orders'")
                 .doesNotContain(RabbitMqBroker.PASSWORD);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYARA_MICRO", "GLASSFISH", "WILDFLY", "LIBERTY"})
+    void withTheLocalStarterAndNoReactiveMessaging(Server server) throws Exception {
+        War war = withConnector(War.copy(GettingStarted.LOCAL_WAR, directory))
+                .withLibrariesOf(GettingStarted.WAR, jar -> jar.startsWith("slf4j-api"))
+                .withResource(GettingStarted.CONFIG, "outbox.schema=create\n" + channelProperties());
+
+        server.run(war.path(), directory, this::assertDeliversOnce);
     }
 
     private void publishDuplicate() throws Exception {

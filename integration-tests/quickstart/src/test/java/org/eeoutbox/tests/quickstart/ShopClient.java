@@ -38,6 +38,10 @@ record ShopClient(URI api) {
         }
     }
 
+    static void assertDelivers(URI server, Path log) throws Exception {
+        new ShopClient(server.resolve("shop/api/")).assertDelivers(log);
+    }
+
     /** The requests of getting started give the output shown there, and the outbox has nothing to warn about. */
     void assertDelivers(Path log) throws Exception {
         post("orders", "application/x-www-form-urlencoded", "total=19.99");

@@ -45,8 +45,8 @@ class UnusedKafkaConnectorIT {
 
     @Test
     void onOpenLibertyWithoutKafkasClient() throws Exception {
-        OtherServers.assertDeliversOnLiberty(
-                shop(STARTER, "polling").withClass(Billing.class).path(), directory);
+        Server.LIBERTY_WITH_MESSAGING.run(
+                shop(STARTER, "polling").withClass(Billing.class).path(), directory, ShopClient::assertDelivers);
     }
 
     @Test
