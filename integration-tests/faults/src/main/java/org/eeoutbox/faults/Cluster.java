@@ -121,7 +121,7 @@ final class Cluster implements AutoCloseable {
         }
         new EffectTable(dataSource()).create();
         if (hasParkingOutages()) {
-            new ParkingOutages(dataSource()).install();
+            ParkingOutages.install(dataSource());
         }
         downstream = opened(new Downstream());
         return consumers.properties(downstream.port());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 final class ConsumerRun {
 
     private final Cluster cluster;
-    private final Plan plan;
+
     private final String name;
     private final Script script;
     private final Probes probes;
@@ -31,7 +31,7 @@ final class ConsumerRun {
 
     ConsumerRun(Cluster cluster, Plan plan, String name, OutboxOperations operations) {
         this.cluster = cluster;
-        this.plan = plan;
+
         this.name = name;
         this.script = new Script(plan.seed(), name, cluster.consumers().quarantineFailures());
         this.probes = new Probes(name, cluster.addresses());
@@ -41,11 +41,17 @@ final class ConsumerRun {
 
     void start() throws SQLException {
         new Tables(cluster.dataSource()).open(probes.accounts());
-        if (cluster.hasParkingOutages()) {
-            script.failShippingDuring(new ParkingOutages(cluster.dataSource()).schedule(plan));
-        }
         cluster.downstream().respondWith(script);
         onCall.start();
+    }
+
+    /** Safe to call from the saboteur's threads. */
+    void kill(Runnable kill) throws InterruptedException {
+        if (cluster.hasParkingOutages()) {
+            ParkingOutages.killDuringOutage(cluster.dataSource(), script, kill);
+        } else {
+            kill.run();
+        }
     }
 
     void finish() {

@@ -116,8 +116,8 @@ final class Node implements AutoCloseable {
     }
 
     /** SIGKILL, and the same server again. */
-    void crash() {
-        server.kill();
+    void crash(Saboteur.Killer killer) throws InterruptedException {
+        killer.kill(server::kill);
         server.start();
         awaitReady();
     }

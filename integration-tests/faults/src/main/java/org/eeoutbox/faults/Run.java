@@ -84,7 +84,7 @@ final class Run {
      * @param log takes a line for each fault as it begins and ends
      */
     Verdict carryOut(Plan plan, String name, Consumer<String> log) throws SQLException, InterruptedException {
-        Saboteur saboteur = new Saboteur(cluster, plan, log);
+        Saboteur saboteur = new Saboteur(cluster, plan, this::kill, log);
         return during(
                 () -> {
                     saboteur.start();
@@ -151,6 +151,14 @@ final class Run {
                     Chain.check(arrived(name, Workload.LEDGER), tables.effects(name), arrived(name, Workload.COPIES)));
         }
         return consumers == null ? verdict : verdict.plus(consumers.check(history));
+    }
+
+    private void kill(Runnable kill) throws InterruptedException {
+        if (consumers == null) {
+            kill.run();
+        } else {
+            consumers.kill(kill);
+        }
     }
 
     private Clients clients(long seed, String name, List<String> accounts) {

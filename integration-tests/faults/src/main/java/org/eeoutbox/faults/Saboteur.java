@@ -18,12 +18,19 @@ final class Saboteur {
     private final Cluster cluster;
     private final Sessions sessions;
     private final Plan plan;
+    private final Killer killer;
     private final Consumer<String> log;
     private final List<Thread> threads = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private long begun;
 
-    Saboteur(Cluster cluster, Plan plan, Consumer<String> log) {
+    /** Chooses the moment of a kill. */
+    interface Killer {
+        void kill(Runnable kill) throws InterruptedException;
+    }
+
+    Saboteur(Cluster cluster, Plan plan, Killer killer, Consumer<String> log) {
+        this.killer = killer;
         this.cluster = cluster;
         this.sessions = new Sessions(cluster.database());
         this.plan = plan;
@@ -87,7 +94,7 @@ final class Saboteur {
 
     private void carryOut(Fault fault) throws InterruptedException, SQLException {
         switch (fault.kind()) {
-            case KILL_NODE -> cluster.node(fault.node()).crash();
+            case KILL_NODE -> cluster.node(fault.node()).crash(killer);
             case RESTART_NODE -> cluster.node(fault.node()).restart();
             case FREEZE_NODE -> {
                 cluster.node(fault.node()).freeze();

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.faults.Downstream.Call;
 import org.eeoutbox.faults.Misbehaviour.Kind;
@@ -26,7 +25,8 @@ final class Script implements Downstream.Responder {
     private final Map<Subject, Incident> incidents = new ConcurrentHashMap<>();
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
     private final long begun = System.nanoTime();
-    private volatile BooleanSupplier outage = () -> false;
+    private final Set<String> failedInOutage = ConcurrentHashMap.newKeySet();
+    private volatile boolean outage;
 
     /** One event at one consumer. */
     record Subject(String consumer, String key) {}
@@ -50,9 +50,18 @@ final class Script implements Downstream.Responder {
         this.repairable = repairable;
     }
 
-    /** While the condition holds, shipping throws on all events that it would otherwise process, except probes. */
-    void failShippingDuring(BooleanSupplier condition) {
-        outage = condition;
+    /** During an outage, shipping throws on all events that it would otherwise process, except probes. */
+    void startOutage() {
+        failedInOutage.clear();
+        outage = true;
+    }
+
+    void endOutage() {
+        outage = false;
+    }
+
+    int failedInOutage() {
+        return failedInOutage.size();
     }
 
     @Override
@@ -87,7 +96,8 @@ final class Script implements Downstream.Responder {
     }
 
     private String respondToHealthy(Call call) {
-        if (call.consumer().equals(Consumers.SHIPPING) && !Probes.isProbe(call.account()) && outage.getAsBoolean()) {
+        if (call.consumer().equals(Consumers.SHIPPING) && !Probes.isProbe(call.account()) && outage) {
+            failedInOutage.add(call.key());
             misbehaved.put(new Subject(call.consumer(), call.key()), Kind.THROW);
             return Kind.THROW.word();
         }
