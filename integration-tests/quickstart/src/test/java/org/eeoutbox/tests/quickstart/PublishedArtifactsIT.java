@@ -53,7 +53,7 @@ class PublishedArtifactsIT {
     @Test
     void exactlyTheModulesOfTheBomArePublishedWithSourcesAndJavadoc() throws IOException {
         List<String> bom = Pattern.compile("<artifactId>(outbox-[^<]+)")
-                .matcher(Files.readString(directory.resolve("clone/outbox-bom/pom.xml")))
+                .matcher(Files.readString(directory.resolve("clone/starters/bom/pom.xml")))
                 .results()
                 .map(module -> module.group(1))
                 .toList();

@@ -1,0 +1,109 @@
+package org.eeoutbox.console;
+
+import com.github.difflib.DiffUtils;
+import com.samskivert.mustache.Mustache;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.eeoutbox.console.billing.Billing;
+import org.eeoutbox.console.billing.OrderPlaced;
+import org.eeoutbox.console.billing.Orders;
+import org.eeoutbox.console.shop.FormLogin;
+import org.eeoutbox.console.shop.Ledger;
+import org.eeoutbox.console.shop.Login;
+import org.eeoutbox.console.shop.OtherUsers;
+import org.eeoutbox.console.shop.PaymentReceived;
+import org.eeoutbox.console.shop.Payments;
+import org.eeoutbox.console.shop.Shop;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.War;
+
+/** Applications with the console, on the server's default data source. */
+final class ShopWar {
+
+    static final Path EXAMPLE = Path.of("../../examples/quickstart");
+    static final String WITH_RELAY = "(outbox-(api|jpa|hibernate|ejb-relay)|uuid-creator)-.*";
+
+    private static final String WITHOUT_RELAY = "(outbox-(api|jpa)|uuid-creator)-.*";
+
+    private ShopWar() {}
+
+    /** Has the documented login, and the starter's jars that match a pattern. */
+    static Path secured(Path directory, String libraries) throws IOException {
+        War war = base(
+                directory.resolve("shop.war"), libraries, "outbox.attempts.max=1\nconsole.password=" + Client.PASSWORD);
+        for (Class<?> type : List.of(
+                Shop.class, Payments.class, PaymentReceived.class, Ledger.class, Login.class, OtherUsers.class)) {
+            war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Sends orders through Kafka to a consumer that parks what it cannot bill. Uses the data source jdbc/shop. */
+    static Path withKafka(Path directory, String bootstrapServers) throws IOException {
+        War war = base(directory.resolve("shop.war"), ".*", """
+                console.password=%s
+                kafka.bootstrap.servers=%s
+                outbox.attempts.max=2
+                outbox.attempts.min-delay=10ms
+                mp.messaging.outgoing.orders-out.connector=outbox-kafka
+                mp.messaging.outgoing.orders-out.topic=orders
+                mp.messaging.incoming.orders.connector=smallrye-kafka
+                outbox.consumer.orders.on-failure=quarantine
+                outbox.inbox.billing.order=reject
+                """.formatted(Client.PASSWORD, bootstrapServers))
+                .withResource("META-INF/persistence.xml", """
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                          <persistence-unit name="shop">
+                            <jta-data-source>jdbc/shop</jta-data-source>
+                            <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+                          </persistence-unit>
+                        </persistence>
+                        """);
+        for (Class<?> type : List.of(Shop.class, Login.class, Orders.class, OrderPlaced.class, Billing.class)) {
+            war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Has neither a login nor a relay. */
+    static Path unsecured(Path directory) throws IOException {
+        return base(directory.resolve("unsecured.war"), WITHOUT_RELAY, "outbox.relay=off")
+                .path();
+    }
+
+    static Path withFormLogin(Path directory) throws IOException {
+        return base(directory.resolve("form.war"), WITHOUT_RELAY, "outbox.relay=off")
+                .withClass(FormLogin.class)
+                .withClass(OtherUsers.class)
+                .withFile("login.html", "Please log in")
+                .path();
+    }
+
+    /** Logs in the server's own users, and uses nothing of Jakarta Security. */
+    static Path withRealmLogin(Path directory) throws IOException {
+        return base(directory.resolve("realm.war"), WITHOUT_RELAY, "outbox.relay=off")
+                .withFile("WEB-INF/web.xml", """
+    <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+      <login-config><auth-method>BASIC</auth-method></login-config>
+    </web-app>
+    """)
+                .path();
+    }
+
+    private static War base(Path path, String libraries, String config) throws IOException {
+        War war = War.create(path)
+                .withLibrariesOf(
+                        Path.of("../../integration-tests/quickstart/target/shop.war"), jar -> jar.matches(libraries))
+                .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\n" + config)
+                .withResource("META-INF/persistence.xml", """
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                          <persistence-unit name="shop"><mapping-file>META-INF/outbox-orm.xml</mapping-file></persistence-unit>
+                        </persistence>
+                        """);
+        for (Class<?> type : List.of(ConsoleServlet.class, Mustache.class, DiffUtils.class)) {
+            war.withLibrary(Classpath.jar(type.getName()));
+        }
+        return war;
+    }
+}
