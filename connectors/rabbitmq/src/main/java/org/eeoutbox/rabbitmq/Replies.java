@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** Finds the broker's reply in the client's exceptions, whose outermost one often has no message. */
 final class Replies {
 
-    private static final int MAX_CAUSES = 10;
 
     /** The reply code 406 also covers refusals that depend on the broker's state, a policy or a plugin. */
     private static final Pattern OF_MESSAGE =
@@ -43,17 +43,15 @@ final class Replies {
         if (reply instanceof AMQP.Connection.Close close) {
             return close.getReplyText();
         }
-        return causes(failure).reduce(failure, (outer, inner) -> inner).toString();
+        return Causes.of(failure).reduce(failure, (outer, inner) -> inner).toString();
     }
 
     private static Optional<?> reply(Throwable failure) {
-        return causes(failure)
+        return Causes.of(failure)
                 .filter(ShutdownSignalException.class::isInstance)
                 .findFirst()
                 .map(signal -> ((ShutdownSignalException) signal).getReason());
     }
 
-    private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
-    }
+    
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
@@ -13,7 +14,6 @@ import org.eeoutbox.spi.broker.BoundChannel;
 /** Classifies a channel's failures: by the application's rules, then by its binding, then by what holds for any broker. */
 record BrokerFailures(BoundChannel channel) {
 
-    private static final int MAX_CAUSES = 10;
 
     Trouble classify(Iterable<FailureClassifier> own, OutboxEvent event, Throwable cause) {
         for (FailureClassifier each : own) {
@@ -27,8 +27,7 @@ record BrokerFailures(BoundChannel channel) {
 
     /** The first cause that is recognised; failing that, the first that is not the wrapper of SmallRye's retries. */
     Throwable unwrap(Throwable failure) {
-        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
+        List<Throwable> causes = Causes.of(failure)
                 .toList();
         return Stream.concat(
                         causes.stream().filter(cause -> known(cause).isPresent()),

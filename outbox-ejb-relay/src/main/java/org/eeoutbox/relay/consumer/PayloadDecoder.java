@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LostStateException;
 import org.eeoutbox.internal.ValueMismatchException;
@@ -113,8 +114,7 @@ final class PayloadDecoder {
         } catch (LostStateException | ValueMismatchException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            String causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .limit(10)
+            String causes = Causes.of(e)
                     .map(cause -> cause.getClass().getSimpleName())
                     .distinct()
                     .collect(Collectors.joining(", "));

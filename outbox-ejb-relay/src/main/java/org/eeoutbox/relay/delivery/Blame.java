@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,6 @@ final class Blame {
     /** Connection errors, insufficient resources, a server that stops or starts, and a read-only standby. */
     private static final Pattern SQL_STATES = Pattern.compile("08...|53...|57P0.|25006");
 
-    private static final int MAX_CAUSES = 20;
 
     private Blame() {}
 
@@ -41,8 +41,7 @@ final class Blame {
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
+        return Causes.of(failure)
                 .map(RedactedException::original);
     }
 

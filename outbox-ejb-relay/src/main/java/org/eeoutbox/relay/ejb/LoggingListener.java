@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -125,12 +126,11 @@ final class LoggingListener implements RelayListener {
 
     /** What a server's pool wraps says nothing itself. */
     private static Throwable reason(Throwable cause) {
-        Throwable reason = cause;
-        while (reason.getCause() != null
-                && (reason instanceof UndeclaredThrowableException || reason instanceof InvocationTargetException)) {
-            reason = reason.getCause();
-        }
-        return reason;
+        return Causes.of(cause)
+                .dropWhile(each -> each.getCause() != null
+                        && (each instanceof UndeclaredThrowableException || each instanceof InvocationTargetException))
+                .findFirst()
+                .orElse(cause);
     }
 
     @Override

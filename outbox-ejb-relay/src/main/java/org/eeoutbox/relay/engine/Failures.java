@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -19,7 +20,6 @@ final class Failures {
     static final String NOT_ROLLED_OUT = "not-rolled-out";
 
     private static final Duration LOOK_AGAIN_FOR_NEWER = Duration.ofMinutes(1);
-    private static final int MAX_CAUSES = 20;
 
     /** Half of what the store keeps of an error, which leaves room for the root cause. */
     private static final int MAX_OUTER_TEXT = 1_000;
@@ -92,8 +92,7 @@ final class Failures {
         String outer = text(failure);
         String root;
         try {
-            root = text(Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                    .limit(MAX_CAUSES)
+            root = text(Causes.of(failure)
                     .reduce(failure, (wrapper, cause) -> cause));
         } catch (RuntimeException | Error e) {
             return outer;

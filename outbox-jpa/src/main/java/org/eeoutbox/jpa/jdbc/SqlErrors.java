@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.Causes;
 
 /** Interprets database errors by their SQLState. */
 public final class SqlErrors {
@@ -23,8 +24,7 @@ public final class SqlErrors {
 
     /** The first SQLException in a chain of causes. */
     public static Optional<SQLException> cause(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(100)
+        return Causes.of(failure)
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
                 .findFirst();
