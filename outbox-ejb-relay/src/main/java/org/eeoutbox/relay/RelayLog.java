@@ -2,12 +2,13 @@ package org.eeoutbox.relay;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import org.eeoutbox.internal.LogMessage;
 
 /**
  * Every message that the relay logs, with the id by which an operator finds it in the documentation. The relay has the
  * ids from 200 to 299. No message holds a payload.
  */
-public enum RelayLog {
+public enum RelayLog implements LogMessage {
     /** The relay runs. */
     STARTED(200, Level.INFO, "Relay started for channels %s with %s."),
     /** It has ended. */
@@ -104,40 +105,14 @@ public enum RelayLog {
             "Channel '%s' is stopping with %s unacked events; they stay in the outbox and may be "
                     + "published twice.");
 
-    private static final Logger LOGGER = System.getLogger("org.eeoutbox.relay");
+    private final Definition definition;
 
-    private final int id;
-    private final Level level;
-    private final String text;
-
-    RelayLog(int id, Level level, String text) {
-        this.id = id;
-        this.level = level;
-        this.text = text;
+    RelayLog(int id, Level level, String format) {
+        definition = new Definition("org.eeoutbox.relay", id, level, format);
     }
 
-    /**
-     * Logs the message.
-     *
-     * @param parts what to put into it
-     */
-    public void log(Object... parts) {
-        if (LOGGER.isLoggable(level)) {
-            LOGGER.log(level, format(parts));
-        }
-    }
-
-    /**
-     * Logs the message with a stack trace.
-     *
-     * @param cause whose trace
-     * @param parts what to put into the message
-     */
-    public void log(Throwable cause, Object... parts) {
-        LOGGER.log(level, format(parts), cause);
-    }
-
-    String format(Object... parts) {
-        return "OUTBOX-" + id + " " + String.format(text, parts);
+    @Override
+    public Definition definition() {
+        return definition;
     }
 }

@@ -74,7 +74,7 @@ final class JmsClient {
             transacted = local;
             if (logged != kind) {
                 logged = kind;
-                JmsLog.connected(settings, kind.word());
+                JmsLog.CONNECTED.log(settings.channel, settings.factory, kind.word());
             }
         }
         return session;

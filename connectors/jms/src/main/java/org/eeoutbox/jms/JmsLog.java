@@ -1,29 +1,22 @@
 package org.eeoutbox.jms;
 
 import java.lang.System.Logger.Level;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.LogMessage;
 
 /** The connector's log messages. Failed sends are logged by the relay. */
-final class JmsLog {
+enum JmsLog implements LogMessage {
+    CONNECTED(501, Level.INFO, "Channel '%s' is connected through '%s', with %s transactions."),
+    RECONNECTING(502, Level.WARNING, "Channel '%s' is reconnecting. %s");
 
-    private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.jms");
-    private static final LogLimiter LIMITER = new LogLimiter(System::nanoTime);
+    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    private final Definition definition;
 
-    private JmsLog() {}
-
-    static void connected(JmsSettings settings, String transactions) {
-        LOGGER.log(
-                Level.INFO,
-                "OUTBOX-501 Channel '" + settings.channel + "' is connected through '" + settings.factory + "', with "
-                        + transactions + " transactions.");
+    JmsLog(int id, Level level, String format) {
+        definition = new Definition("org.eeoutbox.jms", id, level, format);
     }
 
-    static void cannotReceive(String channel, JmsFailure failure) {
-        String suppressed = LIMITER.admit(channel);
-        if (suppressed != null) {
-            LOGGER.log(
-                    Level.WARNING,
-                    "OUTBOX-502 Channel '" + channel + "' is reconnecting. " + failure.getMessage() + suppressed);
-        }
+    @Override
+    public Definition definition() {
+        return definition;
     }
 }

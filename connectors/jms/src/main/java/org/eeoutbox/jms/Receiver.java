@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -28,6 +29,7 @@ final class Receiver implements Subscription {
     private final JmsSettings settings;
     private final Subscriber<? super Message<?>> subscriber;
     private final JmsClient client;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /** Keeps the subscriber out of the receiving thread's JTA transaction. */
@@ -101,9 +103,8 @@ final class Receiver implements Subscription {
             throw e;
         } catch (Exception | LinkageError e) {
             if (isRunning()) {
-                JmsLog.cannotReceive(
-                        settings.channel,
-                        JmsFailure.ofChannel(settings, "receive from '" + settings.destination + "'", e));
+                JmsFailure failure = JmsFailure.ofChannel(settings, "receive from '" + settings.destination + "'", e);
+JmsLog.RECONNECTING.limited(limiter, settings.channel, null, settings.channel, failure.getMessage());
             }
             return false;
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.kafka.BatchSize;
 import org.eeoutbox.spi.broker.SendAbortedException;
@@ -29,7 +30,7 @@ final class KafkaPublisher implements AutoCloseable {
     static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     private static final long STOP_MILLIS = 5_000;
-    private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.kafka");
+    private static final System.Logger LOGGER = Log.named("org.eeoutbox.kafka");
 
     private final BlockingQueue<Submission> queue = new LinkedBlockingQueue<>();
     private final Thread thread;

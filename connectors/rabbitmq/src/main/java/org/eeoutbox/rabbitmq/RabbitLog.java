@@ -1,32 +1,27 @@
 package org.eeoutbox.rabbitmq;
 
-import java.util.Locale;
+import java.lang.System.Logger.Level;
+import org.eeoutbox.internal.LogMessage;
 
 /** The connector's log messages. The relay logs failed sends. */
-enum RabbitLog {
+enum RabbitLog implements LogMessage {
     BLOCKED(
             510,
-            System.Logger.Level.WARNING,
+            Level.WARNING,
             "RabbitMQ has blocked channel '%s': %s. Events stay in the outbox until the alarm clears."),
-    UNBLOCKED(511, System.Logger.Level.INFO, "RabbitMQ has unblocked channel '%s'."),
-    DISCONNECTED(512, System.Logger.Level.WARNING, "Channel '%s' is not receiving from %s, and will reconnect: %s%s"),
-    CONSUMING(513, System.Logger.Level.INFO, "Channel '%s' is subscribed to the queue '%s' of %s.%s");
+    UNBLOCKED(511, Level.INFO, "RabbitMQ has unblocked channel '%s'."),
+    DISCONNECTED(512, Level.WARNING, "Channel '%s' is not receiving from %s, and will reconnect: %s%s"),
+    CONSUMING(513, Level.INFO, "Channel '%s' is subscribed to the queue '%s' of %s.%s");
 
-    private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.rabbitmq");
+    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    private final Definition definition;
 
-    private final int id;
-    private final System.Logger.Level level;
-    private final String format;
-
-    RabbitLog(int id, System.Logger.Level level, String format) {
-        this.id = id;
-        this.level = level;
-        this.format = format;
+    RabbitLog(int id, Level level, String format) {
+        definition = new Definition("org.eeoutbox.rabbitmq", id, level, format);
     }
 
-    void log(Object... parts) {
-        LOGGER.log(
-                level,
-                "OUTBOX-" + id + " " + String.format(Locale.ROOT, format, parts).replaceAll("\\p{Cc}", "?"));
+    @Override
+    public Definition definition() {
+        return definition;
     }
 }

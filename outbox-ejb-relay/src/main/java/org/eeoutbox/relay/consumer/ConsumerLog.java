@@ -5,11 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.LogMessage;
 import org.jspecify.annotations.Nullable;
 
 /** The log messages of typed consumers and local delivery. */
-public enum ConsumerLog {
+public enum ConsumerLog implements LogMessage {
     ROUTE(320, Level.INFO, "The consumers of channel '%s' receive their events %s."),
     NO_SOURCE(
             321,
@@ -62,51 +64,28 @@ public enum ConsumerLog {
             "The consumer group of channel '%s' is named after a class. If that class is renamed or moved, the whole topic is processed again. Add this line to the configuration: %sgroup.id=%s"),
     UNEXPECTED(337, Level.ERROR, "Unexpected error in the delivery of channel '%s'; it is retried.");
 
-    private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.consumer");
     private static final int MAX_TEXT = 500;
 
-    private final int id;
-    private final Level level;
-    private final String format;
+    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    private final Definition definition;
 
     ConsumerLog(int id, Level level, String format) {
-        this.id = id;
-        this.level = level;
-        this.format = format;
+        definition = new Definition("org.eeoutbox.consumer", id, level, format);
     }
 
-    /** Logs this message. */
-    public void log(@Nullable Throwable cause, Object... parts) {
-        LOGGER.log(level, text(parts), cause);
+    @Override
+    public Definition definition() {
+        return definition;
     }
 
-    /** Logs this message at most once a minute for each kind. */
-    public void limited(LogLimiter limiter, String kind, @Nullable Throwable cause, Object... parts) {
-        String suppressed = limiter.admit(id + kind);
-        if (suppressed != null) {
-            LOGGER.log(level, text(parts) + suppressed, cause);
-        }
-    }
-
-    /** The same for parts that are costly to find. */
-    public void limited(LogLimiter limiter, String kind, Supplier<List<Object>> parts) {
-        String suppressed = limiter.admit(id + kind);
-        if (suppressed != null) {
-            LOGGER.log(level, text(parts.get().toArray()));
-        }
-    }
-
-    private String text(Object... parts) {
-        return "OUTBOX-" + id + " "
-                + String.format(
-                        Locale.ROOT,
-                        format,
-                        Arrays.stream(parts).map(ConsumerLog::printable).toArray());
+    @Override
+    public String format(@Nullable Object... parts) {
+        return LogMessage.super.format(Arrays.stream(parts).map(ConsumerLog::printable).toArray());
     }
 
     /** Ids and types come from other producers, and must not forge or flood log lines. */
-    static String printable(Object value) {
-        String text = value.toString();
-        return text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+    static String printable(@Nullable Object value) {
+        String text = String.valueOf(value);
+        return Log.oneLine(text.substring(0, Math.min(text.length(), MAX_TEXT)));
     }
 }

@@ -17,6 +17,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.internal.Parking;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
@@ -32,7 +33,7 @@ import org.eeoutbox.spi.RelayMode;
 @ApplicationScoped
 public class CaptureBeans {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     @Produces
     @Singleton

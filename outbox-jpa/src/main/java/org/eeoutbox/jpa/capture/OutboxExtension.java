@@ -25,6 +25,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
@@ -37,7 +38,7 @@ import org.eeoutbox.spi.MappedEvent;
  */
 public class OutboxExtension implements Extension {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     private static final long LONGEST_START_SECONDS = 60;
 

@@ -9,12 +9,14 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.spi.Rejections;
+import org.eeoutbox.spi.Rejections.Reason;
 
 /** Logs and counts each event that is refused: the caller may swallow the exception. */
 final class RefusedEvents implements Rejections {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     private final Map<Reason, Long> counts = new EnumMap<>(Reason.class);
     private final List<Consumer<Reason>> listeners = new ArrayList<>();

@@ -7,13 +7,14 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 
 /** Makes the parts that are plain Java into beans, and looks at the settings when the application starts. */
 @ApplicationScoped
 public class InboxBeans {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.inbox");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
     @Produces
     @Singleton

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.inbox;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.internal.LogLimiter;
 
 /**
@@ -11,7 +12,7 @@ import org.eeoutbox.internal.LogLimiter;
  */
 final class InboxLog {
 
-    private static final Logger LOGGER = System.getLogger("org.eeoutbox.inbox");
+    private static final Logger LOGGER = Log.named("org.eeoutbox.inbox");
 
     private final LogLimiter limiter;
 

@@ -8,6 +8,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
+import org.eeoutbox.internal.Log;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ThreadTransaction {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.inbox");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
     @Resource
     private TransactionSynchronizationRegistry registry;

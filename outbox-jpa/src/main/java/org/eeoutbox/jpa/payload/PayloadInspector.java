@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.Log;
 
 /** Finds the classes that an event consists of, and reports what JSON-B would get wrong about them. Thread-safe. */
 public final class PayloadInspector {
@@ -16,7 +17,7 @@ public final class PayloadInspector {
     /** Whether a mapping problem refuses the event rather than logs a warning. */
     public static final String STRICT_KEY = "outbox.payload.strict";
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     private final boolean jsonb;
     private final boolean strict;

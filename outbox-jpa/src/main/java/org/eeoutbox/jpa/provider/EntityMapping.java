@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.provider;
 
 import jakarta.persistence.EntityManager;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.store.Schema;
 
@@ -29,7 +30,7 @@ public interface EntityMapping {
     }
 
     private static EntityMapping unusable(String reason) {
-        System.getLogger("org.eeoutbox.capture")
+        Log.named("org.eeoutbox.capture")
                 .log(
                         System.Logger.Level.INFO,
                         "OUTBOX-140 Events are written with SQL statements, and JPQL queries of OutboxEventRow may"

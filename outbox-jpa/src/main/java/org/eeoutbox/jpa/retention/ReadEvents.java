@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.Mutex;
@@ -17,7 +18,7 @@ import org.eeoutbox.spi.ExternalReader;
 /** Hands the channels to an external reader, and removes the events that it has acked. Thread-safe. */
 public final class ReadEvents implements ExternalReader {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
     private final Transactions transactions;
     private final Schema schema;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Registration {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Application application;

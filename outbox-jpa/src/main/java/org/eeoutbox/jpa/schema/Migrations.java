@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -38,7 +39,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     /** Later versions are needed only by the features that {@link #require} them. */
     private static final int REQUIRED = 2;
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
     private static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
             + " the roles, the SQL from 'outboxctl schema print --roles'.";
     private static final String REPAIR = "run 'outboxctl schema migrate' as the owner of the schema. If the provider"

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
@@ -39,7 +40,7 @@ import org.eeoutbox.spi.ShardId;
 /** The relay's view of the tables, by plain JDBC in local transactions at READ COMMITTED. */
 public final class JdbcOutboxStore implements OutboxStore {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
     /** A read counts as long from this part of the longest hold on. */
     private static final int LONG_READ = 20;

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -11,7 +12,7 @@ import org.eeoutbox.jpa.schema.Publisher;
 /** Into how many shards each channel is divided: all nodes have to agree, or events of one aggregate go into two. */
 final class ShardNumbers {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
     private static final String DIVIDE_ANEW =
             "UPDATE outbox_channel SET " + Publisher.SET_SHARDS + " WHERE channel = ? AND " + Publisher.SHARDS + " <> ?"

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Tenancy(String home, SqlContext relay, SqlContext capture, SqlContext inbox) {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.store");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
     static Tenancy of(Connection connection, Dialect dialect, TableNames names, Set<String> channels)
             throws SQLException {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ApplicationName {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
     private ApplicationName() {}
 

@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
+import org.eeoutbox.internal.Log;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public class PayaraExtension implements Extension {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     private static final String SERVICES = "org.glassfish.internal.api.Globals";
     private static final String INVOCATIONS = "org.glassfish.api.invocation.InvocationManager";

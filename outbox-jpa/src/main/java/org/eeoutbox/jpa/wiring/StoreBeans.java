@@ -17,6 +17,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.internal.RelayStatus;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class StoreBeans {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.capture");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     @Produces
     @Singleton

@@ -8,6 +8,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 
@@ -75,7 +76,7 @@ public class ConsoleServlet extends HttpServlet {
                 return false;
             }
         } catch (ServletException e) {
-            System.getLogger("org.eeoutbox.console")
+            Log.named("org.eeoutbox.console")
                     .log(System.Logger.Level.DEBUG, "OUTBOX-602 The container started no login.", e);
         }
         return response.isCommitted() || response.containsHeader("Location");

@@ -6,13 +6,14 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.OutboxRoleRequiredException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.internal.LogLimiter;
 
 /** A failed request, with a message for the caller. */
 final class HttpError extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
-    private static final System.Logger LOGGER = System.getLogger("org.eeoutbox.console");
+    private static final System.Logger LOGGER = Log.named("org.eeoutbox.console");
     private static final LogLimiter LIMITER = new LogLimiter(System::nanoTime);
 
     final int status;

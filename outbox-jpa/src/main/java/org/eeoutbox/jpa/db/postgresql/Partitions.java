@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -24,7 +25,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
  */
 final class Partitions implements RetentionDialect.HistoryTables {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
     private static final String DEFAULT = "outbox_published_default";
     private static final String STEM = "outbox_published_p";

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotProgress implements RetentionDialect.ReaderProgress {
 
-    private static final System.Logger LOG = System.getLogger("org.eeoutbox.retention");
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
     private static final int BATCH = 1_000;
     private static final long LONGEST_RUN_NANOS = 10_000_000_000L;
