@@ -20,8 +20,6 @@ import org.eeoutbox.spi.KnownKeys;
  */
 public final class ConfigReader {
 
-    private static final Set<String> TRUE = Set.of("true", "yes", "y", "on", "1");
-    private static final Set<String> FALSE = Set.of("false", "no", "n", "off", "0");
     private static final String DURATIONS = ", such as PT5S, 500ms, 5s, 10min, 12h or 7d";
 
     private final Config config;
@@ -88,13 +86,7 @@ public final class ConfigReader {
      * @return the configured value or the default
      */
     public boolean flag(String key, boolean fallback) {
-        return read(key, fallback, "'true' or 'false'", text -> {
-            String word = text.toLowerCase(Locale.ROOT);
-            if (!TRUE.contains(word) && !FALSE.contains(word)) {
-                throw new IllegalArgumentException("Not a boolean");
-            }
-            return TRUE.contains(word);
-        });
+        return read(key, fallback, "'true' or 'false'", Quantities::flag);
     }
 
     /**

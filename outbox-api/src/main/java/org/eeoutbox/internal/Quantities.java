@@ -13,7 +13,33 @@ public final class Quantities {
     private static final Pattern AMOUNT_AND_UNIT =
             Pattern.compile("(?![1-9]\\d{0,2}\\.\\d{3}(?!\\d))(\\d+(?:\\.\\d+)?)\\s*([A-Za-z]+)\\s*");
 
+    private static final Pattern TRUE = Pattern.compile("(?i)true|yes|y|on|1");
+    private static final Pattern FALSE = Pattern.compile("(?i)false|no|n|off|0");
+
     private Quantities() {}
+
+    /**
+     * Parses a boolean. Unlike MicroProfile Config, it does not take a misspelt word for {@code false}.
+     *
+     * @param text a word in any case
+     * @return its value
+     */
+    public static boolean flag(String text) {
+        if (!isTrue(text) && !FALSE.matcher(text).matches()) {
+            throw new IllegalArgumentException("Not a boolean");
+        }
+        return isTrue(text);
+    }
+
+    /**
+     * Reads a boolean as MicroProfile Config does, for the attributes of others' connectors.
+     *
+     * @param text any text
+     * @return whether it is a spelling of {@code true}
+     */
+    public static boolean isTrue(String text) {
+        return TRUE.matcher(text).matches();
+    }
 
     /**
      * Parses a duration.

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Spelling;
 
 /** The configuration keys of all modules of the outbox, so that a misspelt one can be told from a right one. */
 public final class KnownKeys {
@@ -103,7 +104,7 @@ public final class KnownKeys {
                     && !isKnown(key)
                     && !(isGuessed(config, key) && isKnownVariable(variable(key)))) {
                 strangers.add("The configuration key '" + key + "' is unknown and has no effect; did you mean '"
-                        + nearest(key) + "'?");
+                        + Spelling.nearest(key, KEYS) + "'?");
             }
         }
         return strangers;
@@ -153,27 +154,5 @@ public final class KnownKeys {
         return KEYS.stream().anyMatch(key -> variable(key).equals(variable))
                 || VARIABLE.matcher(variable).matches()
                 || OF_KUBERNETES.matcher(variable).matches();
-    }
-
-    private static String nearest(String key) {
-        return KEYS.stream()
-                .min(Comparator.comparingInt(known -> distance(key, known)))
-                .orElseThrow();
-    }
-
-    /** The fewest insertions, deletions and replacements of single characters (Levenshtein). */
-    private static int distance(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        for (int i = 0; i <= from.length(); i++) {
-            int diagonal = 0;
-            for (int j = 0; j <= to.length(); j++) {
-                int above = row[j];
-                int replaced = i > 0 && j > 0 && from.charAt(i - 1) == to.charAt(j - 1) ? diagonal : diagonal + 1;
-                int least = j == 0 ? i : i == 0 ? j : Math.min(replaced, Math.min(above, row[j - 1]) + 1);
-                diagonal = above;
-                row[j] = least;
-            }
-        }
-        return row[to.length()];
     }
 }

@@ -14,15 +14,18 @@ import javax.naming.Context;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.AggregateGate;
+import org.eeoutbox.internal.AttributeReader;
 import org.eeoutbox.internal.Quantities;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** One channel's validated attributes. Immutable; not a record, whose {@code toString} would print the password. */
-final class JmsSettings {
+final class JmsSettings extends AttributeReader {
 
     static final String SUBSCRIPTION = "subscription";
     static final String MAX_UNACKED = "max-unacked";
+
+    private static final List<String> KNOWN = List.of("destination", "destination-template", "destination-type", "subscription", "connection-factory", "username", "password", "initial-context-factory", "provider-url", "message-type", "duplicate-detection", "delivery-mode", "ttl", "send-timeout", "transaction-timeout", "max-unacked", "hold-successors");
 
     private static final Pattern URL_SECRET = Pattern.compile("(?i)(?:password=|://[^/:@]*:(?=[^/@]*@))([^&;@)]+)");
 
@@ -42,32 +45,32 @@ final class JmsSettings {
     final int maxUnacked;
     final boolean holdsSuccessors;
 
-    private final Function<String, Optional<String>> values;
+    
     private final UnaryOperator<String> describe;
 
     JmsSettings(String channel, Function<String, Optional<String>> values, UnaryOperator<String> describe) {
-        this.channel = channel;
-        this.values = values;
+        super(values);
+this.channel = channel;
         this.describe = describe;
         naming = naming();
-        factory = value("connection-factory")
+        factory = text("connection-factory")
                 .orElse(naming.isEmpty() ? "java:comp/DefaultJMSConnectionFactory" : "ConnectionFactory");
-        username = value("username");
-        password = values.apply("password").orElse("");
+        username = text("username");
+        password = secret("password").orElse("");
         if (username.isEmpty() && !password.isEmpty()) {
             throw invalid("username", "set together with 'password'");
         }
         destinationAttribute =
-                value(DestinationTemplate.ATTRIBUTE).isPresent() ? DestinationTemplate.ATTRIBUTE : "destination";
-        destination = value(destinationAttribute).orElse(channel);
-        subscription = value(SUBSCRIPTION).orElse(channel);
+                text(DestinationTemplate.ATTRIBUTE).isPresent() ? DestinationTemplate.ATTRIBUTE : "destination";
+        destination = text(destinationAttribute).orElse(channel);
+        subscription = text(SUBSCRIPTION).orElse(channel);
         topic = choice("destination-type", "queue", "topic").equals("topic");
         text = choice("message-type", "bytes", "text").equals("text");
         duplicateDetection = flag("duplicate-detection", true);
-        sendTimeout = timeout("send-timeout", "30s", 1, 1);
+        sendTimeout = duration("send-timeout", Duration.ofSeconds(30), "1s", "1h");
         // Long, since a consumer may be retried while its message's transaction is open.
-        transactionTimeout = timeout("transaction-timeout", "1h", 5, 24);
-        maxUnacked = maxUnacked();
+        transactionTimeout = duration("transaction-timeout", Duration.ofHours(1), "5s", "24h");
+        maxUnacked = number(MAX_UNACKED, 1, 10_000);
         holdsSuccessors = flag(AggregateGate.ATTRIBUTE, false);
     }
 
@@ -76,6 +79,7 @@ final class JmsSettings {
     }
 
     static JmsSettings of(Config config) {
+warnOfUnknown(config, KNOWN);
         String channel = config.getValue("channel-name", String.class);
         return new JmsSettings(
                 channel,
@@ -102,8 +106,9 @@ final class JmsSettings {
         return redacted;
     }
 
-    OutboxConfigurationException invalid(String attribute, String rule) {
-        String given = value(attribute).map(value -> "'" + value + "'").orElse("not set");
+    @Override
+    public OutboxConfigurationException invalid(String attribute, String rule) {
+        String given = text(attribute).map(value -> "'" + value + "'").orElse("not set");
         return new OutboxConfigurationException(
                 describe.apply(attribute) + " is " + given + "; it must be " + rule + ".");
     }
@@ -117,53 +122,17 @@ final class JmsSettings {
 
     private Map<String, String> naming() {
         Map<String, String> environment = new HashMap<>();
-        value("initial-context-factory").ifPresent(name -> environment.put(Context.INITIAL_CONTEXT_FACTORY, name));
-        if (environment.isEmpty() && value("provider-url").isPresent()) {
+        text("initial-context-factory").ifPresent(name -> environment.put(Context.INITIAL_CONTEXT_FACTORY, name));
+        if (environment.isEmpty() && text("provider-url").isPresent()) {
             throw invalid("initial-context-factory", "the provider's JNDI factory class when 'provider-url' is set");
         }
-        value("provider-url").ifPresent(url -> environment.put(Context.PROVIDER_URL, url));
+        text("provider-url").ifPresent(url -> environment.put(Context.PROVIDER_URL, url));
         return Map.copyOf(environment);
-    }
-
-    private Duration timeout(String attribute, String fallback, int minSeconds, int maxHours) {
-        String rule = "a duration from " + minSeconds + "s to " + maxHours + "h";
-        Duration timeout;
-        try {
-            timeout = Quantities.duration(value(attribute).orElse(fallback));
-        } catch (RuntimeException e) {
-            throw invalid(attribute, rule);
-        }
-        if (timeout.toSeconds() < minSeconds || timeout.toSeconds() > maxHours * 3600L) {
-            throw invalid(attribute, rule);
-        }
-        return timeout;
-    }
-
-    private int maxUnacked() {
-        String value = value(MAX_UNACKED).orElse("1");
-        if (!value.matches("[1-9]\\d{0,3}|10000")) {
-            throw invalid(MAX_UNACKED, "a whole number from 1 to 10000");
-        }
-        return Integer.parseInt(value);
-    }
-
-    private boolean flag(String attribute, boolean fallback) {
-        return choice(
-                        attribute,
-                        Boolean.toString(fallback),
-                        Boolean.toString(!fallback),
-                        "yes",
-                        "no",
-                        "on",
-                        "off",
-                        "1",
-                        "0")
-                .matches("true|yes|on|1");
     }
 
     /** The first is the default. Also accepts type names such as {@code jakarta.jms.Topic} and {@code TextMessage}. */
     private String choice(String attribute, String... allowed) {
-        String value = value(attribute)
+        String value = text(attribute)
                 .orElse(allowed[0])
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("^jakarta\\.jms\\.|message$", "");
@@ -173,7 +142,4 @@ final class JmsSettings {
         return value;
     }
 
-    private Optional<String> value(String attribute) {
-        return values.apply(attribute).map(String::strip).filter(value -> !value.isEmpty());
     }
-}

@@ -3,10 +3,15 @@ package org.eeoutbox.jms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Logger;
 import org.eeoutbox.OutboxConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +27,7 @@ class JmsSettingsTest {
         "send-timeout,0s,1s to 1h",
         "transaction-timeout,1s,5s to 24h",
         "max-unacked,0,1 to 10000",
-        "hold-successors,maybe,false or true",
+        "hold-successors,maybe,true or false",
         "password,hunter2,username is not set",
         "provider-url,vm://0?password=hunter2,initial-context-factory is not set"
     })
@@ -31,6 +36,32 @@ class JmsSettingsTest {
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContaining(expected)
                 .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void acceptsTheBooleansOfEveryOtherSetting() {
+        JmsSettings settings = settings(Map.of("hold-successors", "Y", "duplicate-detection", "n"));
+        assertThat(settings.holdsSuccessors).isTrue();
+        assertThat(settings.duplicateDetection).isFalse();
+    }
+
+    @Test
+    void aMistypedAttributeIsReportedWithoutItsValue() {
+        List<String> log = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.relay");
+        logger.setFilter(entry -> !log.add(entry.getMessage()));
+        Map<String, String> attributes =
+                Map.of("channel-name", "orders", "connector", "outbox-jms", "send.timeout", "5s", "pasword", "hunter2");
+        try {
+            JmsSettings.of(new SmallRyeConfigBuilder()
+                    .withSources(new PropertiesConfigSource(attributes, "test", 100))
+                    .build());
+        } finally {
+            logger.setFilter(null);
+        }
+        assertThat(log)
+                .containsExactly("OUTBOX-204 'pasword' of channel 'orders' is unknown to its connector and has no effect;"
+                        + " did you mean 'password'?");
     }
 
     @Test

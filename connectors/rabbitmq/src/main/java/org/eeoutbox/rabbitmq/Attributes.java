@@ -2,26 +2,32 @@ package org.eeoutbox.rabbitmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.time.DateTimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.internal.AttributeReader;
 
 /** A channel's configuration, for both the binding and the connector. Errors omit values, which may be credentials. */
-record Attributes(String channel, Function<String, Optional<String>> raw) {
+final class Attributes extends AttributeReader {
 
     /** The limit of AMQP's short strings: names, routing keys and most properties. */
     static final int MAX_NAME_BYTES = 255;
 
-    private static final Pattern TRUE = Pattern.compile("(?i)true|yes|y|on|1");
-    private static final Pattern FALSE = Pattern.compile("(?i)false|no|n|off|0");
+    private static final List<String> KNOWN = List.of("uri", "addresses", "host", "port", "username", "password", "virtual-host", "ssl", "trust-store-path", "trust-store-password", "key-store-path", "key-store-password", "connect-timeout", "exchange.name", "exchange.declare", "exchange.type", "routing-key", "default-routing-key", "destination-template", "confirm-timeout", "queue.name", "queue.declare", "routing-keys", "prefetch", "hold-successors", "failure-strategy");
+
+    private final String channel;
+
+    Attributes(String channel, Function<String, Optional<String>> values) {
+        super(values);
+        this.channel = channel;
+    }
 
     static Attributes of(Config config) {
+        warnOfUnknown(config, KNOWN);
         return new Attributes(
                 config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class),
                 attribute -> config.getOptionalValue(attribute, String.class));
@@ -31,8 +37,8 @@ record Attributes(String channel, Function<String, Optional<String>> raw) {
         return text.getBytes(UTF_8).length <= MAX_NAME_BYTES;
     }
 
-    Optional<String> text(String attribute) {
-        return raw.apply(attribute).map(String::strip).filter(value -> !value.isEmpty());
+    String channel() {
+        return channel;
     }
 
     String name(String attribute, String fallback) {
@@ -41,42 +47,20 @@ record Attributes(String channel, Function<String, Optional<String>> raw) {
         return name;
     }
 
-    boolean flag(String attribute, boolean fallback) {
-        String value = text(attribute).orElse(Boolean.toString(fallback));
-        boolean set = TRUE.matcher(value).matches();
-        check(attribute, set || FALSE.matcher(value).matches(), "'true' or 'false'");
-        return set;
-    }
-
     int unsignedShort(String attribute, int fallback) {
-        String value = text(attribute).orElse(Integer.toString(fallback));
-        int number = value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;
-        check(attribute, number >= 1 && number <= 65_535, "a whole number from 1 to 65535");
-        return number;
+        return number(attribute, fallback, 65_535);
     }
 
-    Duration duration(String attribute, Duration fallback) {
-        String rule = "a duration from 100ms to 1h, such as 10s";
-        try {
-            Duration value = text(attribute).map(Quantities::duration).orElse(fallback);
-            check(attribute, value.toMillis() >= 100 && value.compareTo(Duration.ofHours(1)) <= 0, rule);
-            return value;
-        } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
-            throw invalid(attribute, rule);
-        }
+    Duration timeout(String attribute, Duration fallback) {
+        return duration(attribute, fallback, "100ms", "1h");
     }
 
     Duration confirmTimeout() {
-        return duration("confirm-timeout", Duration.ofSeconds(20));
+        return timeout("confirm-timeout", Duration.ofSeconds(20));
     }
 
-    void check(String attribute, boolean valid, String rule) {
-        if (!valid) {
-            throw invalid(attribute, rule);
-        }
-    }
-
-    OutboxConfigurationException invalid(String attribute, String rule) {
+    @Override
+    public OutboxConfigurationException invalid(String attribute, String rule) {
         return new OutboxConfigurationException(
                 "'" + attribute + "' of the RabbitMQ channel '" + channel + "' must be " + rule + ".");
     }

@@ -32,7 +32,7 @@ final class Connections implements ThreadFactory {
         endpoint = Endpoint.of(attributes);
         tls = endpoint.tls() ? Tls.context(attributes) : null;
         timeoutMillis = (int)
-                attributes.duration("connect-timeout", Duration.ofSeconds(10)).toMillis();
+                attributes.timeout("connect-timeout", Duration.ofSeconds(10)).toMillis();
     }
 
     Endpoint endpoint() {

@@ -36,7 +36,7 @@ record Endpoint(List<Address> addresses, boolean tls, String virtualHost, String
                 tls,
                 attributes.name("virtual-host", decode(attributes, uri.group("vhost"), "/")),
                 attributes.text("username").orElse(decode(attributes, uri.group("user"), "guest")),
-                attributes.raw().apply("password").orElse(decode(attributes, uri.group("password"), "guest")));
+                attributes.secret("password").orElse(decode(attributes, uri.group("password"), "guest")));
     }
 
     private static List<Address> parseAddresses(Attributes attributes, String ofUri, boolean tls) {

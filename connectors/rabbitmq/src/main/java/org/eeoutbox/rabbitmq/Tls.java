@@ -52,7 +52,7 @@ final class Tls {
 
     private static KeyManager[] keys(Attributes attributes, File file) {
         char[] password =
-                attributes.raw().apply("key-store-password").orElse("").toCharArray();
+                attributes.secret("key-store-password").orElse("").toCharArray();
         try {
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(KeyStore.getInstance(file, password), password);
@@ -65,7 +65,7 @@ final class Tls {
     private static TrustManager[] trust(Attributes attributes, File file) {
         String rule = "a file of certificates: PEM, or PKCS12 or JKS with 'trust-store-password'";
         try {
-            KeyStore store = certificates(file, attributes.raw().apply("trust-store-password"));
+            KeyStore store = certificates(file, attributes.secret("trust-store-password"));
             attributes.check(TRUST_STORE, store.size() > 0, rule);
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(store);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Quantities;
 
 /** The configuration of one outgoing channel, as its connector sees it. Implemented by the relay; thread-safe. */
 public interface ChannelAttributes {
@@ -84,6 +85,22 @@ public interface ChannelAttributes {
             return number;
         } catch (NumberFormatException e) {
             throw invalid(attribute, "", rule);
+        }
+    }
+
+    /**
+     * Reads a boolean: {@code true}, {@code yes}, {@code y}, {@code on}, {@code 1} or their opposites, in any case.
+     *
+     * @param attribute a bare name
+     * @param fallback the default
+     * @return the configured value or the default
+     * @throws OutboxConfigurationException if it is anything else
+     */
+    default boolean flag(String attribute, boolean fallback) {
+        try {
+            return value(attribute).map(Quantities::flag).orElse(fallback);
+        } catch (IllegalArgumentException e) {
+            throw invalid(attribute, "", "true or false");
         }
     }
 

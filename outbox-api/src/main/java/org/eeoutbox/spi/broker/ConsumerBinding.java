@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import org.eeoutbox.internal.Quantities;
 
 /**
  * Configures a connector's incoming channels for typed consumers. Optional: without a binding, the application
@@ -60,7 +61,17 @@ public interface ConsumerBinding {
          * @return {@code false} if {@link #concurrency} is empty
          */
         public boolean nacks() {
-            return Boolean.parseBoolean(attributes.get(NACKS));
+            return isOn(NACKS);
+        }
+
+        /**
+         * Reads a boolean attribute as MicroProfile Config does.
+         *
+         * @param attribute a bare name
+         * @return whether it is set to {@code true} or another spelling of it
+         */
+        public boolean isOn(String attribute) {
+            return Quantities.isTrue(attributes.getOrDefault(attribute, ""));
         }
     }
 

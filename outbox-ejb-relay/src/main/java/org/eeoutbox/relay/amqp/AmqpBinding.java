@@ -56,8 +56,8 @@ public final class AmqpBinding implements BrokerBinding {
                 timeout,
                 new AmqpChannel.Format(
                         hasTemplate(channel),
-                        flag(channel, "duplicate-detection"),
-                        flag(channel, "jms-compatible-names")));
+                        channel.flag("duplicate-detection", false),
+                        channel.flag("jms-compatible-names", false)));
     }
 
     private static DestinationTemplate addresses(ChannelAttributes channel) {
@@ -77,10 +77,4 @@ public final class AmqpBinding implements BrokerBinding {
         return channel.value(DestinationTemplate.ATTRIBUTE).isPresent();
     }
 
-    private static boolean flag(ChannelAttributes channel, String attribute) {
-        String value = channel.value(attribute).orElse("false").toLowerCase(Locale.ROOT);
-        boolean on = value.matches("true|yes|y|on|1");
-        channel.check(attribute, on || value.matches("false|no|n|off|0"), "true or false");
-        return on;
     }
-}

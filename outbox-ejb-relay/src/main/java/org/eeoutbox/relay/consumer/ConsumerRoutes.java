@@ -20,6 +20,7 @@ import org.eeoutbox.internal.ChannelProperties;
 import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.MessagingDefaults;
 import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.Quantities;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
@@ -101,7 +102,7 @@ public final class ConsumerRoutes {
                     "would receive nothing, since the events go to a broker. Configure the channel '" + source.prefix()
                             + "*' to read them from there");
         }
-        if (source.value("batch").filter("true"::equalsIgnoreCase).isPresent()) {
+        if (source.value("batch").filter(Quantities::isTrue).isPresent()) {
             throw problem(channel, "handles one event per call. Set '" + source.prefix() + "batch' to false");
         }
         boolean deserialized = binding(source)

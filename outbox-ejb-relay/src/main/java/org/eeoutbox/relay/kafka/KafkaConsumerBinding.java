@@ -41,7 +41,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
             defaults.put("poll-timeout", "100");
             // Otherwise the connector fails the channel once an event has been retried for a minute.
             defaults.put("throttled.unprocessed-record-max-age.ms", "0");
-            if (Boolean.parseBoolean(incoming.attributes().get("pattern"))) {
+            if (incoming.isOn("pattern")) {
                 // By default it takes five minutes to find a new topic.
                 defaults.put("metadata.max.age.ms", "5000");
             }

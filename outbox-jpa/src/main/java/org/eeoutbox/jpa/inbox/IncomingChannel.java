@@ -6,9 +6,11 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventId;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.Quantities;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,12 +28,12 @@ record IncomingChannel(String name, Config config) {
                 .flatMap(reader -> reader.connectors().stream())
                 .filter(each -> has("connector", each.name()))
                 .findFirst();
-        if (connector.isEmpty() || has("enabled", "false")) {
+        if (connector.isEmpty() || has("enabled", "false"::equalsIgnoreCase)) {
             return List.of();
         }
         Method method = consumer.method();
         List<String> warnings = new ArrayList<>();
-        boolean batch = has("batch", "true");
+        boolean batch = has("batch", Quantities::isTrue);
         if (batch || !(consumer.takesMessage() || passesId(connector.get(), method))) {
             OutboxConfigurationException problem = IdempotentMethod.problem(
                     method,
@@ -47,8 +49,8 @@ record IncomingChannel(String name, Config config) {
             warnings.add(
                     problem.getMessage() + " Ignore this if your deserializer, converter or interceptor adds the id.");
         }
-        if (!has("cloud-events", "false")
-                && (has("failure-strategy", "dead-letter-queue") || has("failure-strategy", "delayed-retry-topic"))
+        if (!has("cloud-events", "false"::equalsIgnoreCase)
+                && (has("failure-strategy", "dead-letter-queue"::equalsIgnoreCase) || has("failure-strategy", "delayed-retry-topic"::equalsIgnoreCase))
                 && connector.get().metadata().contains(CloudEventReader.METADATA)) {
             warnings.add(
                     "On channel '" + name + "' the dead letter of a structured-mode CloudEvent loses its body. Set "
@@ -67,7 +69,7 @@ record IncomingChannel(String name, Config config) {
             Class<?> type = method.getParameterTypes()[i];
             passes |= (i == 0 ? connector.payloads() : connector.metadata())
                             .stream().anyMatch(each -> is(type, each))
-                    && !(is(type, CloudEventReader.METADATA) && has("cloud-events", "false"));
+                    && !(is(type, CloudEventReader.METADATA) && has("cloud-events", "false"::equalsIgnoreCase));
         }
         return passes;
     }
@@ -77,10 +79,10 @@ record IncomingChannel(String name, Config config) {
         return Headers.areIn(payload) && Headers.transport(payload).isEmpty() && !GenericReader.isMapLike(payload);
     }
 
-    private boolean has(String attribute, String expected) {
+    private boolean has(String attribute, Predicate<String> expected) {
         return value(key(attribute))
                 .or(() -> value(key("connector")).flatMap(each -> value(MessagingKeys.connector(each) + attribute)))
-                .filter(expected::equalsIgnoreCase)
+                .filter(expected)
                 .isPresent();
     }
 
