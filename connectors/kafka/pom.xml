@@ -28,6 +28,7 @@
     <dependency>
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-ejb-relay</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

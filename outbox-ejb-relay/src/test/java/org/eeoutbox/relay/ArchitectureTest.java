@@ -1,5 +1,8 @@
 package org.eeoutbox.relay;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -7,6 +10,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.eeoutbox.internal.KafkaBatchSize;
 import org.eeoutbox.spi.broker.BrokerBinding;
 
 @AnalyzeClasses(packages = "org.eeoutbox.relay", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -57,8 +61,9 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage("org.eeoutbox.relay.kafka..", "org.eeoutbox.relay.amqp..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..");
+            .dependOnClassesThat(resideInAnyPackage("..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..")
+                    // Shared with the Kafka connector, which must not depend on the relay.
+                    .and(not(type(KafkaBatchSize.class))));
 
     /** Every binding is instantiated, also in applications that use another broker. */
     @ArchTest

@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.eeoutbox.internal.AttributeReader;
+import org.eeoutbox.internal.KafkaBatchSize;
 import org.eeoutbox.internal.Log;
-import org.eeoutbox.relay.RelayLog;
-import org.eeoutbox.relay.kafka.BatchSize;
 import org.eeoutbox.spi.broker.SendAbortedException;
 import org.eeoutbox.spi.broker.SendBatch;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class KafkaPublisher implements AutoCloseable {
 
     // Confined to the thread.
     private final Queue<Submission> inFlight = new ArrayDeque<>();
-    private final BatchSize batchSize;
+    private final KafkaBatchSize batchSize;
     private ProducerSettings settings;
     private @Nullable OrderedProducer producer;
     private long checkedAt = System.nanoTime();
@@ -49,10 +50,9 @@ final class KafkaPublisher implements AutoCloseable {
         this.settings = settings;
         this.timeoutMillis =
                 settings.number("delivery.timeout.ms") + Math.min(settings.number("max.block.ms"), Integer.MAX_VALUE);
-        this.batchSize = new BatchSize(
+        this.batchSize = new KafkaBatchSize(
                 Optional.of(settings.number("batch.size")),
-                problem -> RelayLog.CHANNEL_SETTING.log(
-                        "'batch.size' of channel '" + settings.channel() + "' is " + problem));
+                problem -> AttributeReader.warn(settings.channel(), "batch.size", problem));
         this.thread = new Thread(this::run, "outbox-kafka-" + settings.channel());
         thread.setDaemon(true);
     }
@@ -143,7 +143,7 @@ final class KafkaPublisher implements AutoCloseable {
         if (producer == null || inFlight.isEmpty()) {
             return;
         }
-        Map<String, String> overrides = batchSize.inspect(producer.client());
+        Map<String, String> overrides = batchSize.inspect(splitRate(producer.client()));
         if (expire(inFlight.element()) || !overrides.isEmpty()) {
             settings = settings.with(overrides);
             discardProducer();
@@ -169,6 +169,13 @@ final class KafkaPublisher implements AutoCloseable {
         producer = null;
         inFlight.forEach(each -> each.nackPending(new SendAbortedException()));
         inFlight.clear();
+    }
+
+    private static double splitRate(Producer<?, ?> producer) {
+        return producer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(KafkaBatchSize.SPLIT_RATE))
+                .mapToDouble(metric -> (Double) metric.metricValue())
+                .sum();
     }
 
     @Override

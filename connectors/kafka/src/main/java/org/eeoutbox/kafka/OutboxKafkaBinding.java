@@ -1,10 +1,13 @@
 package org.eeoutbox.kafka;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
-import org.eeoutbox.relay.kafka.KafkaBinding;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
@@ -12,29 +15,29 @@ import org.eeoutbox.spi.broker.ChannelAttributes;
 /** Validates the channels of {@link OutboxKafkaConnector}: by the rules for all Kafka connectors, and for pipelining. */
 public final class OutboxKafkaBinding implements BrokerBinding {
 
-    private final KafkaBinding common = new KafkaBinding();
+    
 
     /** For the service loader. */
     public OutboxKafkaBinding() {}
 
     @Override
     public String name() {
-        return common.name();
+        return "Kafka";
     }
 
     @Override
     public boolean supports(String connector) {
-        return KafkaBinding.OUTBOX_KAFKA.equals(connector);
+        return OutboxKafkaConnector.NAME.equals(connector);
     }
 
     @Override
     public Map<String, String> channelDefaults(ChannelAttributes channel) {
-        return common.channelDefaults(channel);
+        return common().channelDefaults(channel);
     }
 
     @Override
     public BoundChannel bind(ChannelAttributes channel) {
-        BoundChannel records = common.bind(channel);
+        BoundChannel records = common().bind(channel);
         for (String attribute : List.of("kafka-configuration", "wildfly.elytron.ssl.context")) {
             channel.check(
                     attribute,
@@ -55,6 +58,16 @@ public final class OutboxKafkaBinding implements BrokerBinding {
                 .plusMillis(channel.number("max.block.ms").orElse(60_000L))
                 .plus(KafkaPublisher.CHECK_INTERVAL);
         return new OutboxKafkaChannel(records, timeout, partitionsByKey(channel));
+    }
+
+    /** The relay's binding for any Kafka connector. It ranks below those that applications add. */
+    private static BrokerBinding common() {
+        return ServiceLoader.load(BrokerBinding.class, ApplicationLoader.of(OutboxKafkaBinding.class)).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(binding -> binding.supports("kafka") && binding.name().equals("Kafka"))
+                .min(Comparator.comparingInt(BrokerBinding::priority))
+                .orElseThrow(() -> new OutboxConfigurationException(
+                        OutboxKafkaConnector.NAME + " needs org.eeoutbox:outbox-ejb-relay; add it to the application."));
     }
 
     private static boolean partitionsByKey(ChannelAttributes channel) {

@@ -11,13 +11,14 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
-import org.eeoutbox.relay.kafka.KafkaBinding;
 import org.eeoutbox.spi.broker.SendBatch;
 
 /** Publishes the outbox's events with a {@code KafkaProducer} per channel. Wiring needs no broker. Thread-safe. */
 @ApplicationScoped
-@Connector(KafkaBinding.OUTBOX_KAFKA)
+@Connector(OutboxKafkaConnector.NAME)
 public class OutboxKafkaConnector implements OutgoingConnectorFactory {
+
+    static final String NAME = "outbox-kafka";
 
     private final List<KafkaPublisher> publishers = new CopyOnWriteArrayList<>();
 
@@ -39,7 +40,7 @@ public class OutboxKafkaConnector implements OutgoingConnectorFactory {
         } else if (message.getPayload() instanceof ProducerRecord) {
             publisher.publish(new Single(message));
         } else {
-            message.nack(new IllegalArgumentException(KafkaBinding.OUTBOX_KAFKA
+            message.nack(new IllegalArgumentException(NAME
                     + " publishes only the outbox's events. Fire an @Outboxed event instead of using an emitter."));
         }
     }

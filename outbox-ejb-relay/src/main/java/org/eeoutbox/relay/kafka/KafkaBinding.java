@@ -12,9 +12,6 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 /** Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's. */
 public final class KafkaBinding implements BrokerBinding {
 
-    /** The connector of the module of that name, whose binding builds on this one. */
-    public static final String OUTBOX_KAFKA = "outbox-kafka";
-
     private static final String BYTES = "org.apache.kafka.common.serialization.ByteArraySerializer";
     private static final String STRINGS = "org.apache.kafka.common.serialization.StringSerializer";
     private static final String ONE_PARTITION = "an aggregate's events need one partition";
@@ -32,7 +29,7 @@ public final class KafkaBinding implements BrokerBinding {
 
     @Override
     public boolean supports(String connector) {
-        return connector.toLowerCase(Locale.ROOT).contains("kafka") && !connector.equals(OUTBOX_KAFKA);
+        return connector.toLowerCase(Locale.ROOT).contains("kafka") && !isOwn(connector);
     }
 
     @Override
@@ -83,8 +80,13 @@ public final class KafkaBinding implements BrokerBinding {
         return topics;
     }
 
+    /** A connector of this project only publishes, and brings a binding that builds on this one. */
+    static boolean isOwn(String connector) {
+        return connector.startsWith("outbox-");
+    }
+
     private static boolean isSmallRye(ChannelAttributes channel) {
-        return !isLiberty(channel) && !channel.connector().equals(OUTBOX_KAFKA);
+        return !isLiberty(channel) && !isOwn(channel.connector());
     }
 
     private static boolean isLiberty(ChannelAttributes channel) {

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.kafka;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
 
     @Override
     public boolean supports(String connector) {
-        return new KafkaBinding().supports(connector) || connector.equals(KafkaBinding.OUTBOX_KAFKA);
+        return connector.toLowerCase(Locale.ROOT).contains("kafka");
     }
 
     @Override
@@ -86,9 +87,9 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
         return Optional.of(incoming);
     }
 
-    /** {@code outbox-kafka} only publishes, so the server's connector receives. */
+    /** For a connector that only publishes, the server's receives. */
     private static String incomingConnector(String outgoing) {
-        if (!outgoing.equals(KafkaBinding.OUTBOX_KAFKA)) {
+        if (!KafkaBinding.isOwn(outgoing)) {
             return outgoing;
         }
         return System.getProperty("wlp.install.dir") == null ? "smallrye-kafka" : "liberty-kafka";

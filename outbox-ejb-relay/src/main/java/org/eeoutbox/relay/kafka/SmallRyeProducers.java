@@ -3,6 +3,7 @@ package org.eeoutbox.relay.kafka;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
+import org.eeoutbox.internal.KafkaBatchSize;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.ConnectorControl;
 import org.jspecify.annotations.Nullable;
@@ -11,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 final class SmallRyeProducers implements ConnectorControl {
 
     private final ChannelAttributes channel;
-    private final BatchSize batchSize;
+    private final KafkaBatchSize batchSize;
 
     SmallRyeProducers(ChannelAttributes channel) {
         this.channel = channel;
-        this.batchSize = new BatchSize(channel.number("batch.size"), problem -> channel.warn("batch.size", problem));
+        this.batchSize = new KafkaBatchSize(channel.number("batch.size"), problem -> channel.warn("batch.size", problem));
     }
 
     @Override
     public Map<String, String> inspect(Object connector) throws ReflectiveOperationException {
         Producer<?, ?> producer = producer(client(connector));
-        return producer == null ? Map.of() : batchSize.inspect(producer);
+        return producer == null ? Map.of() : batchSize.inspect(splitRate(producer));
     }
 
     @Override
@@ -40,5 +41,12 @@ final class SmallRyeProducers implements ConnectorControl {
 
     private static @Nullable Producer<?, ?> producer(Object client) throws ReflectiveOperationException {
         return (Producer<?, ?>) client.getClass().getMethod("unwrap").invoke(client);
+    }
+
+    private static double splitRate(Producer<?, ?> producer) {
+        return producer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(KafkaBatchSize.SPLIT_RATE))
+                .mapToDouble(metric -> (Double) metric.metricValue())
+                .sum();
     }
 }
