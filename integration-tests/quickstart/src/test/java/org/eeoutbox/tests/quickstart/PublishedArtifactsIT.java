@@ -45,8 +45,8 @@ class PublishedArtifactsIT {
                 "deploy",
                 "-Pquick",
                 "-DskipTests",
-                "-Dmaven.javadoc.skip=false",
-                "-Dmaven.source.skip=false",
+                "-Dmaven.javadoc.skip=${maven.deploy.skip}",
+                "-Dmaven.source.skip=${maven.deploy.skip}",
                 "-DaltDeploymentRepository=files::" + deployed.toUri());
     }
 
