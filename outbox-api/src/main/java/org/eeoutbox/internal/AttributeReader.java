@@ -14,8 +14,8 @@ import org.eeoutbox.spi.KnownKeys;
 /** Reads and validates the attributes of a channel of the project's own connectors. Immutable. */
 public abstract class AttributeReader {
 
-    private static final LogMessage SETTING = () -> new LogMessage.Definition(
-            "org.eeoutbox.relay", 204, Level.WARNING, "'%s' of channel '%s' is %s");
+    private static final LogMessage SETTING =
+            () -> new LogMessage.Definition("org.eeoutbox.relay", 204, Level.WARNING, "'%s' of channel '%s' is %s");
 
     /** Those that Reactive Messaging reads or adds for every connector. */
     private static final List<String> COMMON =
@@ -55,11 +55,14 @@ public abstract class AttributeReader {
                 .toList();
         for (String attribute : config.getPropertyNames()) {
             if (!accepted.contains(KnownKeys.variable(attribute))) {
+                String nearest = Spelling.nearest(attribute, known);
+                String advice = Spelling.isSimilar(attribute, nearest)
+                        ? "did you mean '" + nearest + "'?"
+                        : "it reads " + known + ".";
                 warn(
                         config.getValue("channel-name", String.class),
                         attribute,
-                        "unknown to its connector and has no effect; did you mean '"
-                                + Spelling.nearest(attribute, known) + "'?");
+                        "unknown to its connector and has no effect; " + advice);
             }
         }
     }

@@ -60,7 +60,10 @@ public final class Log implements System.Logger {
             String text = String.valueOf(format);
             target.log(
                     level,
-                    oneLine(parameters == null || parameters.length == 0 ? text : MessageFormat.format(text, parameters)));
+                    oneLine(
+                            parameters == null || parameters.length == 0
+                                    ? text
+                                    : MessageFormat.format(text, parameters)));
         }
     }
 }

@@ -37,7 +37,8 @@ public interface LogMessage {
      * @return the text, which begins with the id
      */
     default String format(@Nullable Object... parts) {
-        return "OUTBOX-" + definition().id() + " " + String.format(Locale.ROOT, definition().format(), parts);
+        return "OUTBOX-" + definition().id() + " "
+                + String.format(Locale.ROOT, definition().format(), parts);
     }
 
     /**

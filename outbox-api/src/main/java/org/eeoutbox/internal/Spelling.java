@@ -21,6 +21,11 @@ public final class Spelling {
                 .orElseThrow();
     }
 
+    /** Whether at most a third of the name would have to change. */
+    static boolean isSimilar(String name, String other) {
+        return distance(name, other) <= name.length() / 3;
+    }
+
     /** The fewest insertions, deletions and replacements of single characters (Levenshtein). */
     private static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];

@@ -1,6 +1,5 @@
 package org.eeoutbox.relay;
 
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.eeoutbox.internal.LogMessage;
 

@@ -61,7 +61,8 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage("org.eeoutbox.relay.kafka..", "org.eeoutbox.relay.amqp..")
             .should()
-            .dependOnClassesThat(resideInAnyPackage("..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..")
+            .dependOnClassesThat(resideInAnyPackage(
+                            "..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..")
                     // Shared with the Kafka connector, which must not depend on the relay.
                     .and(not(type(KafkaBatchSize.class))));
 

@@ -1,6 +1,5 @@
 package org.eeoutbox.jms;
 
-import java.util.List;
 import java.util.Map;
 import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.spi.broker.BoundChannel;
@@ -38,13 +37,6 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
         channel.require("delivery-mode", "persistent", "a broker's restart would lose events", "persistent");
         channel.require("ttl", "0", "events do not expire; configure message expiry on the broker", "0");
         JmsSettings settings = JmsSettings.of(channel);
-        for (String other : List.of("queue", "topic", "address")) {
-            if (channel.value(other)
-                    .filter(name -> !name.equals(settings.destination))
-                    .isPresent()) {
-                channel.warn(other, "ignored by " + JmsConnector.NAME + "; use 'destination' and 'destination-type'.");
-            }
-        }
         return new JmsChannel(
                 settings, DestinationTemplate.of(channel, settings.destinationAttribute, channel.channel()));
     }

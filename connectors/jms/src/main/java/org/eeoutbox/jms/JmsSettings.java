@@ -15,7 +15,6 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.AggregateGate;
 import org.eeoutbox.internal.AttributeReader;
-import org.eeoutbox.internal.Quantities;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
@@ -25,7 +24,24 @@ final class JmsSettings extends AttributeReader {
     static final String SUBSCRIPTION = "subscription";
     static final String MAX_UNACKED = "max-unacked";
 
-    private static final List<String> KNOWN = List.of("destination", "destination-template", "destination-type", "subscription", "connection-factory", "username", "password", "initial-context-factory", "provider-url", "message-type", "duplicate-detection", "delivery-mode", "ttl", "send-timeout", "transaction-timeout", "max-unacked", "hold-successors");
+    private static final List<String> KNOWN = List.of(
+            "destination",
+            "destination-template",
+            "destination-type",
+            "subscription",
+            "connection-factory",
+            "username",
+            "password",
+            "initial-context-factory",
+            "provider-url",
+            "message-type",
+            "duplicate-detection",
+            "delivery-mode",
+            "ttl",
+            "send-timeout",
+            "transaction-timeout",
+            "max-unacked",
+            "hold-successors");
 
     private static final Pattern URL_SECRET = Pattern.compile("(?i)(?:password=|://[^/:@]*:(?=[^/@]*@))([^&;@)]+)");
 
@@ -45,12 +61,11 @@ final class JmsSettings extends AttributeReader {
     final int maxUnacked;
     final boolean holdsSuccessors;
 
-    
     private final UnaryOperator<String> describe;
 
     JmsSettings(String channel, Function<String, Optional<String>> values, UnaryOperator<String> describe) {
         super(values);
-this.channel = channel;
+        this.channel = channel;
         this.describe = describe;
         naming = naming();
         factory = text("connection-factory")
@@ -79,7 +94,7 @@ this.channel = channel;
     }
 
     static JmsSettings of(Config config) {
-warnOfUnknown(config, KNOWN);
+        warnOfUnknown(config, KNOWN);
         String channel = config.getValue("channel-name", String.class);
         return new JmsSettings(
                 channel,
@@ -141,5 +156,4 @@ warnOfUnknown(config, KNOWN);
         }
         return value;
     }
-
-    }
+}

@@ -104,7 +104,7 @@ final class Receiver implements Subscription {
         } catch (Exception | LinkageError e) {
             if (isRunning()) {
                 JmsFailure failure = JmsFailure.ofChannel(settings, "receive from '" + settings.destination + "'", e);
-JmsLog.RECONNECTING.limited(limiter, settings.channel, null, settings.channel, failure.getMessage());
+                JmsLog.RECONNECTING.limited(limiter, settings.channel, null, settings.channel, failure.getMessage());
             }
             return false;
         }

@@ -60,8 +60,9 @@ class JmsSettingsTest {
             logger.setFilter(null);
         }
         assertThat(log)
-                .containsExactly("OUTBOX-204 'pasword' of channel 'orders' is unknown to its connector and has no effect;"
-                        + " did you mean 'password'?");
+                .containsExactly(
+                        "OUTBOX-204 'pasword' of channel 'orders' is unknown to its connector and has no effect;"
+                                + " did you mean 'password'?");
     }
 
     @Test

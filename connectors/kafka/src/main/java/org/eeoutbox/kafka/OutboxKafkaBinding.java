@@ -15,8 +15,6 @@ import org.eeoutbox.spi.broker.ChannelAttributes;
 /** Validates the channels of {@link OutboxKafkaConnector}: by the rules for all Kafka connectors, and for pipelining. */
 public final class OutboxKafkaBinding implements BrokerBinding {
 
-    
-
     /** For the service loader. */
     public OutboxKafkaBinding() {}
 
@@ -66,8 +64,8 @@ public final class OutboxKafkaBinding implements BrokerBinding {
                 .map(ServiceLoader.Provider::get)
                 .filter(binding -> binding.supports("kafka") && binding.name().equals("Kafka"))
                 .min(Comparator.comparingInt(BrokerBinding::priority))
-                .orElseThrow(() -> new OutboxConfigurationException(
-                        OutboxKafkaConnector.NAME + " needs org.eeoutbox:outbox-ejb-relay; add it to the application."));
+                .orElseThrow(() -> new OutboxConfigurationException(OutboxKafkaConnector.NAME
+                        + " needs org.eeoutbox:outbox-ejb-relay; add it to the application."));
     }
 
     private static boolean partitionsByKey(ChannelAttributes channel) {

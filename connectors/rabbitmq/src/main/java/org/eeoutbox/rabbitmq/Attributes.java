@@ -17,7 +17,33 @@ final class Attributes extends AttributeReader {
     /** The limit of AMQP's short strings: names, routing keys and most properties. */
     static final int MAX_NAME_BYTES = 255;
 
-    private static final List<String> KNOWN = List.of("uri", "addresses", "host", "port", "username", "password", "virtual-host", "ssl", "trust-store-path", "trust-store-password", "key-store-path", "key-store-password", "connect-timeout", "exchange.name", "exchange.declare", "exchange.type", "routing-key", "default-routing-key", "destination-template", "confirm-timeout", "queue.name", "queue.declare", "routing-keys", "prefetch", "hold-successors", "failure-strategy");
+    private static final List<String> KNOWN = List.of(
+            "uri",
+            "addresses",
+            "host",
+            "port",
+            "username",
+            "password",
+            "virtual-host",
+            "ssl",
+            "trust-store-path",
+            "trust-store-password",
+            "key-store-path",
+            "key-store-password",
+            "connect-timeout",
+            "exchange.name",
+            "exchange.declare",
+            "exchange.type",
+            "routing-key",
+            "default-routing-key",
+            "destination-template",
+            "confirm-timeout",
+            "queue.name",
+            "queue.declare",
+            "routing-keys",
+            "prefetch",
+            "hold-successors",
+            "failure-strategy");
 
     private final String channel;
 

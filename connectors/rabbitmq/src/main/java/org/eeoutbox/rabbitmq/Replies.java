@@ -2,16 +2,13 @@ package org.eeoutbox.rabbitmq;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.eeoutbox.internal.Causes;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** Finds the broker's reply in the client's exceptions, whose outermost one often has no message. */
 final class Replies {
-
 
     /** The reply code 406 also covers refusals that depend on the broker's state, a policy or a plugin. */
     private static final Pattern OF_MESSAGE =
@@ -52,6 +49,4 @@ final class Replies {
                 .findFirst()
                 .map(signal -> ((ShutdownSignalException) signal).getReason());
     }
-
-    
 }

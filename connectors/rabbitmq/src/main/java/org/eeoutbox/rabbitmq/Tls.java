@@ -51,8 +51,7 @@ final class Tls {
     }
 
     private static KeyManager[] keys(Attributes attributes, File file) {
-        char[] password =
-                attributes.secret("key-store-password").orElse("").toCharArray();
+        char[] password = attributes.secret("key-store-password").orElse("").toCharArray();
         try {
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(KeyStore.getInstance(file, password), password);

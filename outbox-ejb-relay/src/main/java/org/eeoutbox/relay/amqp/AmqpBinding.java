@@ -76,5 +76,4 @@ public final class AmqpBinding implements BrokerBinding {
     private static boolean hasTemplate(ChannelAttributes channel) {
         return channel.value(DestinationTemplate.ATTRIBUTE).isPresent();
     }
-
-    }
+}

@@ -2,7 +2,6 @@ package org.eeoutbox.relay.channel;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
@@ -13,7 +12,6 @@ import org.eeoutbox.spi.broker.BoundChannel;
 
 /** Classifies a channel's failures: by the application's rules, then by its binding, then by what holds for any broker. */
 record BrokerFailures(BoundChannel channel) {
-
 
     Trouble classify(Iterable<FailureClassifier> own, OutboxEvent event, Throwable cause) {
         for (FailureClassifier each : own) {
@@ -27,8 +25,7 @@ record BrokerFailures(BoundChannel channel) {
 
     /** The first cause that is recognised; failing that, the first that is not the wrapper of SmallRye's retries. */
     Throwable unwrap(Throwable failure) {
-        List<Throwable> causes = Causes.of(failure)
-                .toList();
+        List<Throwable> causes = Causes.of(failure).toList();
         return Stream.concat(
                         causes.stream().filter(cause -> known(cause).isPresent()),
                         causes.stream()

@@ -2,11 +2,7 @@ package org.eeoutbox.relay.consumer;
 
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
-import java.util.function.Supplier;
 import org.eeoutbox.internal.Log;
-import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.internal.LogMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +76,8 @@ public enum ConsumerLog implements LogMessage {
 
     @Override
     public String format(@Nullable Object... parts) {
-        return LogMessage.super.format(Arrays.stream(parts).map(ConsumerLog::printable).toArray());
+        return LogMessage.super.format(
+                Arrays.stream(parts).map(ConsumerLog::printable).toArray());
     }
 
     /** Ids and types come from other producers, and must not forge or flood log lines. */

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
@@ -18,7 +17,6 @@ final class Blame {
 
     /** Connection errors, insufficient resources, a server that stops or starts, and a read-only standby. */
     private static final Pattern SQL_STATES = Pattern.compile("08...|53...|57P0.|25006");
-
 
     private Blame() {}
 
@@ -41,8 +39,7 @@ final class Blame {
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
-        return Causes.of(failure)
-                .map(RedactedException::original);
+        return Causes.of(failure).map(RedactedException::original);
     }
 
     /** The pools of Payara and WildFly wrap a {@code ResourceException}, a class that other servers may lack. */

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.Causes;
 import org.eeoutbox.spi.FailureClassifier;
@@ -92,8 +91,7 @@ final class Failures {
         String outer = text(failure);
         String root;
         try {
-            root = text(Causes.of(failure)
-                    .reduce(failure, (wrapper, cause) -> cause));
+            root = text(Causes.of(failure).reduce(failure, (wrapper, cause) -> cause));
         } catch (RuntimeException | Error e) {
             return outer;
         }

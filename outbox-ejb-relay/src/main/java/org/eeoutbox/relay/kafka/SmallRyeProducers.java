@@ -16,7 +16,8 @@ final class SmallRyeProducers implements ConnectorControl {
 
     SmallRyeProducers(ChannelAttributes channel) {
         this.channel = channel;
-        this.batchSize = new KafkaBatchSize(channel.number("batch.size"), problem -> channel.warn("batch.size", problem));
+        this.batchSize =
+                new KafkaBatchSize(channel.number("batch.size"), problem -> channel.warn("batch.size", problem));
     }
 
     @Override

@@ -50,7 +50,8 @@ record IncomingChannel(String name, Config config) {
                     problem.getMessage() + " Ignore this if your deserializer, converter or interceptor adds the id.");
         }
         if (!has("cloud-events", "false"::equalsIgnoreCase)
-                && (has("failure-strategy", "dead-letter-queue"::equalsIgnoreCase) || has("failure-strategy", "delayed-retry-topic"::equalsIgnoreCase))
+                && (has("failure-strategy", "dead-letter-queue"::equalsIgnoreCase)
+                        || has("failure-strategy", "delayed-retry-topic"::equalsIgnoreCase))
                 && connector.get().metadata().contains(CloudEventReader.METADATA)) {
             warnings.add(
                     "On channel '" + name + "' the dead letter of a structured-mode CloudEvent loses its body. Set "

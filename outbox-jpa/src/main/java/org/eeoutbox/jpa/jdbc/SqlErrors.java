@@ -1,10 +1,8 @@
 package org.eeoutbox.jpa.jdbc;
 
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.eeoutbox.internal.Causes;
 
 /** Interprets database errors by their SQLState. */

@@ -113,6 +113,7 @@ class AccessTest extends EmbeddedConsole {
         assertThat(Path.of("src/test/java/org/eeoutbox/console/shop/Login.java"))
                 .content(UTF_8)
                 .contains(login);
-        assertThat(Files.readString(Path.of("../../docs/operations/console.md"))).contains(login);
+        assertThat(Files.readString(Path.of("../../docs/operations/console.md")))
+                .contains(login);
     }
 }
