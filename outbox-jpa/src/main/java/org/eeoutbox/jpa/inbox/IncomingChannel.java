@@ -26,9 +26,9 @@ record IncomingChannel(String name, Config config) {
     List<String> check(IdempotentMethod consumer, boolean customized) {
         Optional<HeaderReader.Connector> connector = Headers.TRANSPORTS.stream()
                 .flatMap(reader -> reader.connectors().stream())
-                .filter(each -> has("connector", each.name()))
+                .filter(each -> has("connector", each.name()::equalsIgnoreCase))
                 .findFirst();
-        if (connector.isEmpty() || has("enabled", "false"::equalsIgnoreCase)) {
+        if (connector.isEmpty() || has("enabled", word -> !Quantities.isTrue(word))) {
             return List.of();
         }
         Method method = consumer.method();
@@ -49,7 +49,7 @@ record IncomingChannel(String name, Config config) {
             warnings.add(
                     problem.getMessage() + " Ignore this if your deserializer, converter or interceptor adds the id.");
         }
-        if (!has("cloud-events", "false"::equalsIgnoreCase)
+        if (!has("cloud-events", word -> !Quantities.isTrue(word))
                 && (has("failure-strategy", "dead-letter-queue"::equalsIgnoreCase)
                         || has("failure-strategy", "delayed-retry-topic"::equalsIgnoreCase))
                 && connector.get().metadata().contains(CloudEventReader.METADATA)) {
@@ -70,7 +70,7 @@ record IncomingChannel(String name, Config config) {
             Class<?> type = method.getParameterTypes()[i];
             passes |= (i == 0 ? connector.payloads() : connector.metadata())
                             .stream().anyMatch(each -> is(type, each))
-                    && !(is(type, CloudEventReader.METADATA) && has("cloud-events", "false"::equalsIgnoreCase));
+                    && !(is(type, CloudEventReader.METADATA) && has("cloud-events", word -> !Quantities.isTrue(word)));
         }
         return passes;
     }
