@@ -28,7 +28,7 @@ public class Consumers {
                 "reader", step.number() + " " + event.header("x-region").orElseThrow()));
     }
 
-    /** Reactive Messaging calls this one itself. */
+    /** Reactive Messaging, if there is any, calls this one itself. */
     @Incoming("raw")
     @Transactional
     public void plain(byte[] payload) {

@@ -15,8 +15,10 @@ class LibertyIT extends ServerContract {
 
     @Override
     ServerProcess start(Path directory, Path war) throws IOException {
+        String serverXml = Files.readString(RESOURCES.resolve("server.xml"));
         return OpenLiberty.in(directory)
-                .serverXml(Files.readString(RESOURCES.resolve("server.xml")))
+                .serverXml(
+                        hasReactiveMessaging() ? serverXml : serverXml.replaceAll("<feature>mpReactiveMessaging.*", ""))
                 .file("h2.jar", Classpath.jar("org.h2.Driver"))
                 .deploy(war)
                 .start();

@@ -34,6 +34,7 @@ abstract class ServerContract {
     static final List<String> QUEUES = List.of("orders", "stored", "parcels", "jobs");
     static final Path RESOURCES = Path.of("src/test/resources/shop");
     static final Path QUICKSTART = Path.of("../../integration-tests/quickstart/target/shop.war");
+    static final Path LOCAL_STARTER = Path.of("../../integration-tests/quickstart-local/target/shop.war");
 
     private ServerProcess server;
 
@@ -42,6 +43,11 @@ abstract class ServerContract {
 
     boolean needsLibrary(String jar) {
         return jar.matches("(outbox-(api|jpa|ejb-relay)|uuid-creator)-.*");
+    }
+
+    /** If not, the WAR has the jars of outbox-starter-local, and the outbox feeds the connector. */
+    boolean hasReactiveMessaging() {
+        return true;
     }
 
     boolean detectsDuplicates() {
@@ -55,7 +61,9 @@ abstract class ServerContract {
     @BeforeAll
     void deploy(@TempDir Path directory) throws IOException {
         War war = War.create(directory.resolve("shop.war"))
-                .withLibrariesOf(QUICKSTART, this::needsLibrary)
+                .withLibrariesOf(
+                        hasReactiveMessaging() ? QUICKSTART : LOCAL_STARTER,
+                        jar -> !hasReactiveMessaging() || needsLibrary(jar))
                 .withLibrary(Classpath.jar(JmsConnector.class.getName()))
                 .withResource(
                         "META-INF/microprofile-config.properties",

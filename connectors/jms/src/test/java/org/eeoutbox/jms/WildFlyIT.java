@@ -9,8 +9,10 @@ class WildFlyIT extends ServerContract {
     @Override
     ServerProcess start(Path directory, Path war) throws IOException {
         String broker = "/subsystem=messaging-activemq/server=default/";
-        WildFly server =
-                WildFly.in(directory).configuration("standalone-full.xml").reactiveMessaging();
+        WildFly server = WildFly.in(directory).configuration("standalone-full.xml");
+        if (hasReactiveMessaging()) {
+            server.reactiveMessaging();
+        }
         QUEUES.forEach(name -> server.cli(broker + "jms-queue=" + name + ":add(entries=[java:/jms/" + name + "])"));
         return server.cli(broker + "jms-topic=news:add(entries=[java:/jms/news])")
                 .deploy(war)
