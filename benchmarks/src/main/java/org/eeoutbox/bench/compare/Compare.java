@@ -62,7 +62,11 @@ final class Compare implements Callable<Integer> {
         return quick ? Plan.quick(rounds == null ? QUICK_ROUNDS : rounds) : Plan.full(rounds == null ? ROUNDS : rounds);
     }
 
+    /** The table of deployments starts servers of its own. */
     List<String> contenders() {
+        if (tables.equals(Set.of(Kind.deployment))) {
+            return List.of();
+        }
         if (only.isEmpty()) {
             return quick ? Lab.QUICK_NAMES : Lab.NAMES;
         }
@@ -85,7 +89,7 @@ final class Compare implements Callable<Integer> {
         List<String> names = contenders();
         Report report = new Report();
         Failures failures = new Failures();
-        Run.say("Starting " + String.join(", ", names));
+        Run.say("Starting " + (names.isEmpty() ? "PostgreSQL and Kafka" : String.join(", ", names)));
         try (Lab lab = Lab.open(new Lab.Site(directory, war, adapter, peers, jvm), names, failures)) {
             if (lab.missing().stream().anyMatch(name -> name.startsWith("outbox"))) {
                 System.err.println("bench: Nothing is measured without EE Outbox.");
@@ -94,7 +98,9 @@ final class Compare implements Callable<Integer> {
             lab.describe(report);
             System.out.print(report.setup());
             Run run = new Run(lab, plan, report, failures, begin);
-            run.warmUp();
+            if (!names.isEmpty()) {
+                run.warmUp();
+            }
             for (Kind kind : tables()) {
                 run.measure(kind);
                 // Each time, so that a run that is ended early has not been in vain.

@@ -6,15 +6,23 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.PayaraMicroBuilder;
 
-/** What a server needs for an application with the outbox and its way to Kafka, and for the same without them. */
+/** What a server needs for an application with the outbox and for the same without: with Kafka, and with local delivery. */
 final class Deployment {
 
     static final String WITH = "with the outbox";
     static final String WITHOUT = "without";
+    static final String LOCAL = "quickstart, outbox-starter-local";
+    static final String LOCAL_WITHOUT = "quickstart without the outbox";
     static final String SECONDS = "deployed within, s";
+
+    private static final String QUICKSTART = "integration-tests/quickstart-local/target";
+    private static final Duration BOOT = Duration.ofMinutes(5);
 
     private final Lab lab;
 
@@ -26,9 +34,30 @@ final class Deployment {
     void measure(Table table, int rounds) throws Exception {
         Path war = lab.site().war();
         Path plain = without(war, lab.site().directory());
+        Path quickstart = lab.site().peers().resolveSibling(QUICKSTART);
+        Path plainQuickstart = withoutMappingFile(Files.copy(
+                quickstart.resolve("shop-plain.war"),
+                lab.site().directory().resolve("shop-plain.war"),
+                StandardCopyOption.REPLACE_EXISTING));
         for (int round = 0; round < rounds; round++) {
             measure(table, WITH, war, "with" + round);
             measure(table, WITHOUT, plain, "without" + round);
+            measureQuickstart(table, LOCAL, quickstart.resolve("shop.war"), "local" + round);
+            measureQuickstart(table, LOCAL_WITHOUT, plainQuickstart, "local-without" + round);
+        }
+    }
+
+    /** On the server's default data source, as getting started runs it. */
+    private void measureQuickstart(Table table, String row, Path war, String name) throws Exception {
+        PayaraMicroBuilder builder = PayaraMicro.builder()
+                .directory(lab.site().directory().resolve(name))
+                .jvmArgument("-Xmx1g")
+                .deploy(war, "/shop");
+        lab.site().jvm().forEach(builder::jvmArgument);
+        try (PayaraMicro server = builder.start()) {
+            server.awaitReady(server.uri().resolve("shop/api/orders/invoices"), BOOT);
+            table.add(row, SECONDS, PayaraOutbox.deploySeconds(server));
+            Memory.measure(table, row, server.pid());
         }
     }
 
@@ -48,10 +77,16 @@ final class Deployment {
             delete(content.getPath("WEB-INF/lib"), ".*");
             delete(classes.resolve("org/eeoutbox/bench/app"), "(?!PlainRow|Account).*");
             Files.delete(classes.resolve("META-INF/microprofile-config.properties"));
-            Path unit = classes.resolve("META-INF/persistence.xml");
+        }
+        return withoutMappingFile(copy);
+    }
+
+    private static Path withoutMappingFile(Path war) throws IOException {
+        try (FileSystem content = FileSystems.newFileSystem(war)) {
+            Path unit = content.getPath("WEB-INF/classes/META-INF/persistence.xml");
             Files.writeString(unit, Files.readString(unit).replaceAll("<mapping-file>.*</mapping-file>", ""));
         }
-        return copy;
+        return war;
     }
 
     private static void delete(Path folder, String names) throws IOException {

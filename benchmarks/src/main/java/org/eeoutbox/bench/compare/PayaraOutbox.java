@@ -92,6 +92,10 @@ final class PayaraOutbox implements Writing {
 
     /** How long the server says that the application took; it may answer before it says so. */
     double deploySeconds() throws IOException {
+        return deploySeconds(server);
+    }
+
+    static double deploySeconds(PayaraMicro server) throws IOException {
         long until = System.nanoTime() + SAYING.toNanos();
         Matcher matcher = DEPLOYED.matcher(Files.readString(server.log()));
         while (!matcher.find()) {

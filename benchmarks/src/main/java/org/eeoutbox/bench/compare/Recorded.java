@@ -26,7 +26,7 @@ final class Recorded {
             "overload_back_s");
 
     private static final Set<String> SMALLER_IS_BETTER =
-            Set.of("claim_degradation", "drain_cpu_vs_hand", "deployment_ratio");
+            Set.of("claim_degradation", "drain_cpu_vs_hand", "deployment_ratio", "deployment_local_ratio");
 
     private final Report before;
 

@@ -41,6 +41,10 @@ final class Report {
         {"interference_speed", "application throughput during a drain vs no backlog"},
         {"interference_p99", "application p99 during a drain vs no backlog; lower is better"},
         {"deployment_ratio", "deployment time with the outbox vs without; lower is better"},
+        {
+            "deployment_local_ratio",
+            "the quickstart's deployment time with outbox-starter-local vs without; lower is better"
+        },
         {"sustained_per_s", "highest sustained rate"},
         {"overload_throughput", "throughput at 1.2 times that rate vs sustained"},
         {"overload_back_s", "seconds until latency recovers from overload"},

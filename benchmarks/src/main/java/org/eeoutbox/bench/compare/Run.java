@@ -254,6 +254,8 @@ final class Run {
         Table table = report.table("deployment", "Deployment on Payara Micro", "application");
         new Deployment(lab).measure(table, plan.rounds());
         report.headline("deployment_ratio", table.ratio(Deployment.WITH, Deployment.WITHOUT, Deployment.SECONDS));
+        report.headline(
+                "deployment_local_ratio", table.ratio(Deployment.LOCAL, Deployment.LOCAL_WITHOUT, Deployment.SECONDS));
     }
 
     private void overload() throws Exception {
