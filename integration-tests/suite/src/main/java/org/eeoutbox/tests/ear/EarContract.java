@@ -70,8 +70,8 @@ public abstract class EarContract {
     static EnterpriseArchive ownEvents() {
         return ear(
                 "own-events",
-                war("sales", "both_").classes(Sales.class),
-                war("stock", "both_").classes(Stock.class));
+                war("sales", "both_").classes(Department.class, Sales.class),
+                war("stock", "both_").classes(Department.class, Stock.class));
     }
 
     @BeforeEach

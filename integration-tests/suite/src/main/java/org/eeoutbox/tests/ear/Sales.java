@@ -1,14 +1,7 @@
 package org.eeoutbox.tests.ear;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
-import jakarta.inject.Inject;
-import jakarta.servlet.annotation.WebServlet;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.transaction.Transactional;
-import java.io.IOException;
+import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Idempotent;
@@ -18,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /** Events that only the sales WAR has, on the default channel and on one of its own, and their consumers. */
 @NullMarked
 @ApplicationScoped
-public class Sales {
+public class Sales extends Department {
 
     @Outboxed(aggregate = "sales", type = "sales.changed")
     public record Changed(@AggregateId String id) {}
@@ -26,19 +19,9 @@ public class Sales {
     @Outboxed(aggregate = "sales-report", type = "sales.reported", channel = "sales")
     public record Reported(@AggregateId String id) {}
 
-    @Inject
-    Event<Changed> changed;
-
-    @Inject
-    Event<Reported> reported;
-
-    @Inject
-    Effects effects;
-
-    @Transactional
-    public void fire(String id) {
-        changed.fire(new Changed(id));
-        reported.fire(new Reported(id));
+    @Override
+    List<Object> eventsAbout(String id) {
+        return List.of(new Changed(id), new Reported(id));
     }
 
     @Incoming("outbox")
@@ -51,20 +34,5 @@ public class Sales {
     @Idempotent("sales")
     public void onReported(Reported event) {
         effects.insert("sales.reported", event.id());
-    }
-
-    @WebServlet("/do/fire")
-    public static class Fire extends HttpServlet {
-
-        private static final long serialVersionUID = 1L;
-
-        @Inject
-        transient Sales sales;
-
-        @Override
-        protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-            sales.fire(request.getParameter("id"));
-            response.getWriter().print("done");
-        }
     }
 }
