@@ -20,7 +20,6 @@
     <module>migrations</module>
     <module>orders</module>
     <module>billing</module>
-    <module>demo-brokers</module>
     <module>demo</module>
   </modules>
 </project>

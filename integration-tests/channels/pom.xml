@@ -15,8 +15,8 @@
     <automatic.module.name>org.eeoutbox.tests.channels</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>Kafka*IT</it.default>
-    <it.smoke>Amqp*IT, OutboxKafkaChannelIT</it.smoke>
+    <it.default>OutboxKafkaChannelIT</it.default>
+    <it.smoke>Amqp*IT, KafkaChannelIT</it.smoke>
     <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
@@ -169,36 +169,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>kafka-clients</id>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-clients</artifactId>
-                  <version>${kafka.old.version}</version>
-                  <destFileName>kafka-client-old.jar</destFileName>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-clients</artifactId>
-                  <version>${kafka.version}</version>
-                  <destFileName>kafka-client-current.jar</destFileName>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- What names mean to the tests; KafkaChannelIT adds one. -->
@@ -218,9 +188,21 @@
               <reportNameSuffix>old-client</reportNameSuffix>
               <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-old-client.xml</summaryFile>
               <classpathDependencyExcludes>org.apache.kafka:kafka-clients</classpathDependencyExcludes>
-              <additionalClasspathElements>${project.build.directory}/kafka-client-old.jar</additionalClasspathElements>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>${kafka.old.version}</version>
+                  <exclusions>
+                    <exclusion>
+                      <groupId>*</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                  </exclusions>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
               <systemPropertyVariables>
-                <kafka.client>kafka-client-old.jar</kafka.client>
+                <outbox.tests.kafka-client>${kafka.old.version}</outbox.tests.kafka-client>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -234,7 +216,7 @@
       <id>full</id>
       <properties>
         <excludedGroups/>
-        <kafka.old.tests>*KafkaChannelIT#batchesAbove*,PipelineOrderIT</kafka.old.tests>
+        <kafka.old.tests>*KafkaChannelIT#batchesAbove*</kafka.old.tests>
       </properties>
     </profile>
     <profile>

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.OutboxScripts;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
 import org.h2.jdbcx.JdbcDataSource;
@@ -87,13 +88,11 @@ enum Database {
     /** Starts the database server, if there is one; the answer makes a service's database in it. */
     abstract Function<String, Running> start(Path directory, Consumer<AutoCloseable> opened);
 
-    /** Where the outbox's own tables are described, in the order in which to run them. */
+    /** The scripts of the outbox's own tables, in the order in which to run them. */
     List<SqlScript> outboxTables() {
-        String folder = "META-INF/outbox/ddl/" + name().toLowerCase(Locale.ROOT);
-        return List.of(
-                new SqlScript(folder + "/v1.sql"),
-                new SqlScript(folder + "/v2.sql"),
-                new SqlScript(folder + "/v3.sql"));
+        return OutboxScripts.of(name().toLowerCase(Locale.ROOT)).stream()
+                .map(SqlScript::new)
+                .toList();
     }
 
     /**

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.eeoutbox.brokers.Broker;
-import org.eeoutbox.brokers.BrokerKind;
-import org.eeoutbox.brokers.BrokerOptions;
-import org.eeoutbox.brokers.Channels;
-import org.eeoutbox.brokers.MessageReader;
+import org.eeoutbox.lab.brokers.Broker;
+import org.eeoutbox.lab.brokers.BrokerKind;
+import org.eeoutbox.lab.brokers.BrokerOptions;
+import org.eeoutbox.lab.brokers.Channels;
+import org.eeoutbox.lab.brokers.MessageReader;
 
 /**
  * The database, the broker, and the two services of the example: orders are placed in one and billed by the other, which
@@ -98,7 +98,8 @@ final class Servers implements AutoCloseable {
                 application,
                 directory,
                 data,
-                console.withLogin(broker.properties(CHANNELS.get(name), broker.port())),
+                console.withLogin(
+                        broker.properties(CHANNELS.get(name), broker.process().port())),
                 this::showStage);
         opened(service);
         return service;
@@ -157,7 +158,7 @@ final class Servers implements AutoCloseable {
                         TOPIC,
                         INVOICES,
                         brokerKind.product(),
-                        broker.port());
+                        broker.process().port());
     }
 
     private static String address(Service service) {

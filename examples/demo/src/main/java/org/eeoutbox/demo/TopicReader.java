@@ -3,8 +3,8 @@ package org.eeoutbox.demo;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.UUID;
-import org.eeoutbox.brokers.MessageReader;
-import org.eeoutbox.brokers.Received;
+import org.eeoutbox.lab.brokers.MessageReader;
+import org.eeoutbox.lab.brokers.Received;
 
 /** Reads the events of one round's customers from the topic into the ledger, on a thread of its own. */
 final class TopicReader implements AutoCloseable {

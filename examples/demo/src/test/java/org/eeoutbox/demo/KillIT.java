@@ -3,8 +3,8 @@ package org.eeoutbox.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.Ports;
+import org.eeoutbox.lab.brokers.BrokerKind;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

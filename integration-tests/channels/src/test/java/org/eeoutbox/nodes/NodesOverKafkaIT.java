@@ -7,7 +7,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.eeoutbox.kafka.TestKafka;
 import org.eeoutbox.lab.KafkaBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +17,9 @@ class NodesOverKafkaIT extends TwoNodes {
 
     @BeforeAll
     static void startBroker() {
-        broker = TestKafka.broker().start();
+        broker = KafkaBroker.builder()
+                .config("auto.create.topics.enable", "false")
+                .start();
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", broker.bootstrapServers()),
                 new StringSerializer(),

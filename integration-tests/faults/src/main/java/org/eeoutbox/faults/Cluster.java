@@ -11,10 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.eeoutbox.brokers.Broker;
-import org.eeoutbox.brokers.BrokerKind;
-import org.eeoutbox.brokers.BrokerOptions;
-import org.eeoutbox.brokers.Channels;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.DatabaseProduct;
@@ -22,6 +18,10 @@ import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.brokers.Broker;
+import org.eeoutbox.lab.brokers.BrokerKind;
+import org.eeoutbox.lab.brokers.BrokerOptions;
+import org.eeoutbox.lab.brokers.Channels;
 
 /**
  * The database, the broker, the nodes, and the network between them. One thread starts and stops it; each part is used

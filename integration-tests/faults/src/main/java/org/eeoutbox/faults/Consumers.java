@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.War;
+import org.eeoutbox.lab.brokers.BrokerKind;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

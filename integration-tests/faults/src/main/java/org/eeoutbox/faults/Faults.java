@@ -8,8 +8,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.eeoutbox.brokers.BrokerKind;
 import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.MySql;
+import org.eeoutbox.lab.RabbitMqBroker;
+import org.eeoutbox.lab.brokers.BrokerKind;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,7 +115,23 @@ public final class Faults implements Callable<Integer> {
             }
             return 0;
         }
-        return carryOut(database, consumers) ? 0 : 1;
+        return isInstalled(database) && carryOut(database, consumers) ? 0 : 1;
+    }
+
+    /** Prints how to install a database or broker that is missing. */
+    private boolean isInstalled(DatabaseProduct database) {
+        try {
+            if (database == DatabaseProduct.MYSQL) {
+                MySql.program();
+            }
+            if (broker.equals("rabbitmq")) {
+                RabbitMqBroker.home();
+            }
+            return true;
+        } catch (IllegalStateException missing) {
+            System.err.println("faults: " + missing.getMessage());
+            return false;
+        }
     }
 
     private Consumers consumers() {

@@ -3,8 +3,8 @@ package org.eeoutbox.faults;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.eeoutbox.brokers.MessageReader;
-import org.eeoutbox.brokers.Received;
+import org.eeoutbox.lab.brokers.MessageReader;
+import org.eeoutbox.lab.brokers.Received;
 import org.jspecify.annotations.NullMarked;
 
 /** The reader of a run without a broker: it has always caught up. */

@@ -103,12 +103,12 @@ final class Saboteur {
             }
             case STOP_BROKER, KILL_BROKER -> {
                 if (fault.kind() == Kind.STOP_BROKER) {
-                    cluster.broker().stop();
+                    cluster.broker().process().stop();
                 } else {
-                    cluster.broker().kill();
+                    cluster.broker().process().kill();
                 }
                 last(fault);
-                cluster.broker().start();
+                cluster.broker().process().start();
             }
             case CRASH_DATABASE -> cluster.database().crash();
             case TERMINATE_SESSIONS -> sessions.terminateHalf();

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.eeoutbox.brokers.MessageReader;
-import org.eeoutbox.brokers.Received;
+import org.eeoutbox.lab.brokers.MessageReader;
+import org.eeoutbox.lab.brokers.Received;
 
 /** Reads the topics from their beginning, on a thread of its own, also over outages of the broker. Thread-safe. */
 final class TopicReader implements AutoCloseable {

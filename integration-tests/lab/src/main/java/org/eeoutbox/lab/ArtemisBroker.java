@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * a queue named {@code small} holds 20 KB. Port and data survive {@link #kill()}. Not thread-safe.
  */
 @NullMarked
-public final class ArtemisBroker implements AutoCloseable {
+public final class ArtemisBroker implements BrokerProcess {
 
     public static final String USER = "shop";
     public static final String PASSWORD = "secret";
@@ -68,6 +68,7 @@ public final class ArtemisBroker implements AutoCloseable {
     }
 
     /** The loopback port for all protocols. */
+    @Override
     public int port() {
         return port;
     }
@@ -82,11 +83,13 @@ public final class ArtemisBroker implements AutoCloseable {
         return log;
     }
 
+    @Override
     public long pid() {
         return process.pid();
     }
 
     /** Starts the broker after a {@link #kill()}, and waits until it is ready. */
+    @Override
     public void start() {
         List<String> options = new ArrayList<>(ChildJvm.QUICK_START);
         options.add("-Xmx256m");
@@ -121,6 +124,7 @@ public final class ArtemisBroker implements AutoCloseable {
     }
 
     /** Kills the broker with SIGKILL; its data stay. */
+    @Override
     public void kill() {
         process.kill();
     }

@@ -5,9 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.spi.core.security.ActiveMQJAASSecurityManager;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs Artemis in the child JVM; reflectively, so that only modules that start it have to download it. */
+/** Runs Artemis in the child JVM. */
 @NullMarked
 public final class ArtemisMain {
 
@@ -30,38 +34,21 @@ public final class ArtemisMain {
     public static void main(String[] args) throws Exception {
         AUDIT.setLevel(Level.OFF);
         Path directory = Path.of(args[0]);
-        Class<?> embedded = type("core.server.embedded.EmbeddedActiveMQ");
-        Object broker = embedded.getConstructor().newInstance();
-        Object logins = type("spi.core.security.ActiveMQJAASSecurityManager")
-                .getConstructor(String.class)
-                .newInstance("activemq");
-        embedded.getMethod("setSecurityManager", type("spi.core.security.ActiveMQSecurityManager"))
-                .invoke(broker, logins);
-        embedded.getMethod("setConfigResourcePath", String.class)
-                .invoke(broker, directory.resolve("broker.xml").toUri().toString());
-        embedded.getMethod("start").invoke(broker);
-        Object server = embedded.getMethod("getActiveMQServer").invoke(broker);
+        EmbeddedActiveMQ broker = new EmbeddedActiveMQ()
+                .setSecurityManager(new ActiveMQJAASSecurityManager("activemq"))
+                .setConfigResourcePath(directory.resolve("broker.xml").toUri().toString())
+                .start();
         while (true) {
             try (DirectoryStream<Path> requests = Files.newDirectoryStream(directory.resolve(REQUESTS))) {
                 for (Path request : requests) {
-                    createQueue(server, String.valueOf(request.getFileName()));
+                    QueueConfiguration queue = QueueConfiguration.of(String.valueOf(request.getFileName()))
+                            .setRoutingType(RoutingType.ANYCAST)
+                            .setAutoCreateAddress(true);
+                    broker.getActiveMQServer().createQueue(queue, true);
                     Files.delete(request);
                 }
             }
             Thread.sleep(POLL_MILLIS);
         }
-    }
-
-    private static void createQueue(Object server, String name) throws ReflectiveOperationException {
-        Class<?> configuration = type("api.core.QueueConfiguration");
-        Object queue = configuration.getMethod("of", String.class).invoke(null, name);
-        var set = configuration.getMethod("set", String.class, String.class);
-        set.invoke(queue, "routing-type", "ANYCAST");
-        set.invoke(queue, "auto-create-address", "true");
-        server.getClass().getMethod("createQueue", configuration, boolean.class).invoke(server, queue, true);
-    }
-
-    private static Class<?> type(String name) throws ClassNotFoundException {
-        return Class.forName("org.apache.activemq.artemis." + name);
     }
 }

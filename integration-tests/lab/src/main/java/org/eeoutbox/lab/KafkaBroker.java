@@ -1,5 +1,6 @@
 package org.eeoutbox.lab;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -16,12 +17,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * One Kafka node (KRaft, broker and controller) in a JVM of its own. Port and data survive {@link #stop()} and
  * {@link #kill()}, so that {@link #start()} brings the same broker back. Not thread-safe.
  */
-public final class KafkaBroker implements AutoCloseable {
+public final class KafkaBroker implements BrokerProcess {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
@@ -88,6 +90,7 @@ public final class KafkaBroker implements AutoCloseable {
      *
      * @return the number
      */
+    @Override
     public long pid() {
         return process.pid();
     }
@@ -97,12 +100,13 @@ public final class KafkaBroker implements AutoCloseable {
      *
      * @throws IllegalStateException if it runs already or does not come up
      */
+    @Override
     public void start() {
         if (process != null && process.isAlive()) {
             throw new IllegalStateException("The broker on port " + port + " runs already; stop or kill it first");
         }
         process = ChildJvm.start(
-                System.getProperty("java.class.path"),
+                classPath(),
                 jvmArguments,
                 List.of(
                         KafkaMain.class.getName(),
@@ -112,11 +116,13 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     /** Stops the broker in good order; its data stay. */
+    @Override
     public void stop() {
         process.stop();
     }
 
     /** Kills the broker with SIGKILL; its data stay. */
+    @Override
     public void kill() {
         process.kill();
     }
@@ -146,6 +152,23 @@ public final class KafkaBroker implements AutoCloseable {
         }
     }
 
+    /** Opens a reader at the start of a topic. */
+    public KafkaTopic topic(String name) {
+        return new KafkaTopic(bootstrapServers(), List.of(name));
+    }
+
+    /** Reads a topic to its end. */
+    public List<ConsumerRecord<String, byte[]>> records(String topic) {
+        try (KafkaTopic reader = topic(topic)) {
+            return reader.readAll();
+        }
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
     /** Stops the broker and deletes its data, unless a directory was given. */
     @Override
     public void close() {
@@ -153,6 +176,22 @@ public final class KafkaBroker implements AutoCloseable {
         if (temporary) {
             Directories.delete(directory);
         }
+    }
+
+    /** The broker needs its own version of kafka-clients, also if the build gives the tests an older one. */
+    private static String classPath() {
+        String classPath = System.getProperty("java.class.path");
+        String older = System.getProperty("outbox.tests.kafka-client");
+        if (older == null) {
+            return classPath;
+        }
+        Path client = Classpath.of(Admin.class);
+        if (!client.endsWith("kafka-clients-" + older + ".jar")) {
+            throw new IllegalStateException("The tests should run with kafka-clients " + older + ", not " + client);
+        }
+        Path version = Classpath.jar("kafka.Kafka").getParent().getFileName();
+        Path own = client.getParent().resolveSibling(version).resolve("kafka-clients-" + version + ".jar");
+        return own + File.pathSeparator + classPath;
     }
 
     private void awaitReady() {

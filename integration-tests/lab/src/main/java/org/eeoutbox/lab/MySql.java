@@ -43,7 +43,7 @@ public final class MySql implements DatabaseServer {
 
     /** Like {@link #start}, and keeps the data and the log in the directory if one is given. */
     public static MySql startIn(@Nullable Path directory, String... options) {
-        Path program = program(cache(), System.getProperty(VERSION, "8.4"));
+        Path program = program();
         Mysqld server = new Mysqld(DatabaseProduct.MYSQL, directory);
         server.initialize(
                 program,
@@ -101,6 +101,11 @@ public final class MySql implements DatabaseServer {
         source.setUser(user());
         source.setPassword(PASSWORD);
         return source;
+    }
+
+    /** The server's program. If it is missing, the {@link IllegalStateException} tells how to install it. */
+    public static Path program() {
+        return program(cache(), System.getProperty(VERSION, "8.4"));
     }
 
     static Path program(Path cache, String version) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.postgresql.ds.PGConnectionPoolDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -96,6 +97,15 @@ public final class Postgres implements DatabaseServer {
     @Override
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(jdbcUrl());
+        source.setUser(user());
+        source.setPassword(password());
+        return source;
+    }
+
+    /** A source of physical connections, for a pool. */
+    public PGConnectionPoolDataSource poolSource() {
+        PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
         source.setUrl(jdbcUrl());
         source.setUser(user());
         source.setPassword(password());

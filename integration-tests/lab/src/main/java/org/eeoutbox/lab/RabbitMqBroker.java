@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * without TLS, and ends with this JVM at the latest. Not thread-safe.
  */
 @NullMarked
-public final class RabbitMqBroker implements AutoCloseable {
+public final class RabbitMqBroker implements BrokerProcess {
 
     /** The administrator's name. */
     public static final String USER = "outbox";
@@ -34,7 +34,7 @@ public final class RabbitMqBroker implements AutoCloseable {
     private static final String ERLANG_FLAGS =
             "+sbwt none +sbwtdcpu none +sbwtdio none +Bi -kernel inet_dist_use_interface {127,0,0,1}";
 
-    private final Path home = MySql.cache().resolve("ee-outbox/rabbitmq-4.2");
+    private final Path home = home();
     private final Path directory;
     private final boolean temporary;
     private final int port = Ports.choose(0);
@@ -52,11 +52,17 @@ public final class RabbitMqBroker implements AutoCloseable {
     }
 
     private RabbitMqBroker(@Nullable Path directory) {
+        this.directory = Directories.open(directory, "rabbitmq").toAbsolutePath();
+        this.temporary = directory == null;
+    }
+
+    /** The installation. If it is missing, the {@link IllegalStateException} tells how to install it. */
+    public static Path home() {
+        Path home = MySql.cache().resolve("ee-outbox/rabbitmq-4.2");
         if (!Files.exists(home.resolve("installed"))) {
             throw new IllegalStateException("RabbitMQ is not installed in " + home + "; run bin/install-rabbitmq");
         }
-        this.directory = Directories.open(directory, "rabbitmq").toAbsolutePath();
-        this.temporary = directory == null;
+        return home;
     }
 
     /**
@@ -80,6 +86,7 @@ public final class RabbitMqBroker implements AutoCloseable {
     }
 
     /** The port without TLS. */
+    @Override
     public int port() {
         return port;
     }
@@ -110,11 +117,13 @@ public final class RabbitMqBroker implements AutoCloseable {
     }
 
     /** The process id of the running node. */
+    @Override
     public long pid() {
         return Objects.requireNonNull(node, "RabbitMQ is not running").process().pid();
     }
 
     /** Starts the node again, with its data and ports. Does nothing if it runs. */
+    @Override
     public void start() {
         if (node != null) {
             return;
@@ -139,6 +148,7 @@ public final class RabbitMqBroker implements AutoCloseable {
     }
 
     /** SIGKILL. */
+    @Override
     public void kill() {
         if (node != null) {
             node.kill();

@@ -16,6 +16,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 public final class TestWar {
 
     private static final String LIBRARIES = "outbox.tests.war-libraries";
+    private static final String KAFKA = "outbox.tests.kafka";
 
     private static final String RESOURCES = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
@@ -196,6 +197,35 @@ public final class TestWar {
     public TestWar config(String key, String value) {
         config.put(key, value);
         return this;
+    }
+
+    /**
+     * Publishes a channel through {@code outbox-kafka}, or with {@code -Doutbox.tests.kafka=server} through the server's
+     * own connector.
+     */
+    public TestWar kafkaChannel(String channel, String topic) {
+        String connector = System.getProperty(KAFKA, "outbox-kafka");
+        if (connector.equals("server")) {
+            return serversKafkaChannel(channel, topic);
+        }
+        if (!connector.equals("outbox-kafka")) {
+            throw new IllegalStateException(KAFKA + " takes outbox-kafka or server, not '" + connector + "'");
+        }
+        archive.addAsLibrary(
+                Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile());
+        String prefix = "mp.messaging.outgoing." + channel + ".";
+        return config(prefix + "connector", connector)
+                .config(prefix + "topic", topic)
+                .config(prefix + "bootstrap.servers", "${kafka.bootstrap.servers}");
+    }
+
+    /** Publishes a channel through {@code smallrye-kafka} or {@code liberty-kafka}, whichever the server has. */
+    public TestWar serversKafkaChannel(String channel, String topic) {
+        String prefix = "mp.messaging.outgoing." + channel + ".";
+        Server.current().kafkaChannel().forEach((attribute, value) -> config(prefix + attribute, value));
+        return config(prefix + "topic", topic)
+                .config(prefix + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer")
+                .config(prefix + "max-inflight-messages", "10000");
     }
 
     /**

@@ -33,7 +33,6 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.clients.producer.RoundRobinPartitioner;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.eeoutbox.kafka.TestKafka;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.spi.broker.DestinationTemplate;
@@ -59,7 +58,8 @@ class KafkaChannelIT extends BrokerContract {
     @BeforeAll
     static void start() {
         portWithLogin = Ports.choose(0);
-        broker = TestKafka.broker()
+        broker = KafkaBroker.builder()
+                .config("auto.create.topics.enable", "false")
                 .listener("LOGIN", portWithLogin, portWithLogin)
                 .config(
                         "listener.security.protocol.map",
@@ -337,9 +337,7 @@ class KafkaChannelIT extends BrokerContract {
 
     @Override
     protected List<Arrival> arrivals(String channel) {
-        return TestKafka.records(broker, channel).stream()
-                .map(KafkaChannelIT::arrival)
-                .toList();
+        return broker.records(channel).stream().map(KafkaChannelIT::arrival).toList();
     }
 
     private static Arrival arrival(ConsumerRecord<String, byte[]> each) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import static org.eeoutbox.tests.debezium.ConnectWorker.TIMEOUT;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,12 +15,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.lab.KafkaBroker;
@@ -256,19 +252,7 @@ class KafkaConnectIT {
 
     /** Everything that the topic holds now. */
     private List<ConsumerRecord<String, byte[]>> records() {
-        try (KafkaConsumer<String, byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", kafka.bootstrapServers(), "auto.offset.reset", "earliest"),
-                new StringDeserializer(),
-                new ByteArrayDeserializer())) {
-            consumer.assign(List.of(partition()));
-            long end = consumer.endOffsets(List.of(partition())).get(partition());
-            List<ConsumerRecord<String, byte[]>> records = new ArrayList<>();
-            await().atMost(TIMEOUT).until(() -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-                return records.size() >= end;
-            });
-            return records;
-        }
+        return kafka.records(channel);
     }
 
     private static Map<String, String> headers(ConsumerRecord<?, ?> event) {

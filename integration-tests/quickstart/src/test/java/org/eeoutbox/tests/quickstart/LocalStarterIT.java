@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,13 +31,8 @@ class LocalStarterIT {
     @ParameterizedTest
     @EnumSource(names = {"PAYARA_MICRO", "WILDFLY", "LIBERTY"})
     void outboxKafkaIsEnoughToPublish(Server server) throws Exception {
-        try (KafkaBroker kafka = KafkaBroker.builder().fast().start();
-                KafkaConsumer<String, String> topic = new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", kafka.bootstrapServers(), "auto.offset.reset", "earliest"),
-                        new StringDeserializer(),
-                        new StringDeserializer())) {
+        try (KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 1);
-            topic.assign(List.of(new TopicPartition("orders", 0)));
             War war = War.create(directory.resolve("shop.war"))
                     .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
                     .withLibrariesOf(GettingStarted.WAR, jar -> jar.matches("(outbox-kafka|kafka-clients|slf4j-api).*"))
@@ -56,9 +48,11 @@ class LocalStarterIT {
                 new ShopClient(uri.resolve("shop/api/"))
                         .post("orders", "application/x-www-form-urlencoded", "total=19.99");
 
-                assertThat(topic.poll(ShopClient.TIMEOUT))
-                        .isNotEmpty()
-                        .allSatisfy(record -> assertThat(record.value()).contains("\"total\":19.99"));
+                try (KafkaTopic topic = kafka.topic("orders")) {
+                    assertThat(topic.await(1, record -> true))
+                            .allSatisfy(record ->
+                                    assertThat(KafkaTopic.text(record)).contains("\"total\":19.99"));
+                }
                 assertThat(Files.readString(log)).contains("OUTBOX-224");
             });
         }

@@ -10,11 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.BeforeAll;
@@ -133,11 +131,7 @@ class PublishedArtifactsIT {
         plain.run(local, local.getParent(), ShopClient::assertDelivers);
 
         Path war = build(installed, pom -> pom.replace(STARTER, kafkaStarter));
-        try (KafkaBroker kafka = KafkaBroker.builder().fast().start();
-                KafkaConsumer<String, String> topic = new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", kafka.bootstrapServers(), "auto.offset.reset", "earliest"),
-                        new StringDeserializer(),
-                        new StringDeserializer())) {
+        try (KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 1);
             String config = GettingStarted.kafkaConfig(kafka.bootstrapServers());
             forKafka.run(
@@ -145,10 +139,11 @@ class PublishedArtifactsIT {
                     war.getParent(),
                     ShopClient::assertDelivers);
 
-            topic.assign(List.of(new TopicPartition("orders", 0)));
-            assertThat(topic.poll(ShopClient.TIMEOUT))
-                    .isNotEmpty()
-                    .allSatisfy(record -> assertThat(record.value()).contains("\"total\":19.99"));
+            try (KafkaTopic topic = kafka.topic("orders")) {
+                assertThat(topic.await(1, record -> true))
+                        .allSatisfy(
+                                record -> assertThat(KafkaTopic.text(record)).contains("\"total\":19.99"));
+            }
         }
     }
 

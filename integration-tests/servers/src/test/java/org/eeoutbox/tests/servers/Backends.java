@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.servers;
 
-import static org.awaitility.Awaitility.await;
-
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,18 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.Postgres;
@@ -76,27 +72,15 @@ final class Backends implements AutoCloseable {
     }
 
     /** Reads the topic from its start until it has found that many records with the key. */
-    List<ConsumerRecord<String, String>> awaitRecords(String key, int count) {
-        List<ConsumerRecord<String, String>> found = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrapServers(), "auto.offset.reset", "earliest"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
-            consumer.assign(IntStream.range(0, PARTITIONS)
-                    .mapToObj(partition -> new TopicPartition(TOPIC, partition))
-                    .toList());
-            await().atMost(TIMEOUT).pollInSameThread().until(() -> {
-                consumer.poll(Duration.ofMillis(200)).forEach(found::add);
-                found.removeIf(record -> !key.equals(record.key()));
-                return found.size() >= count;
-            });
+    List<ConsumerRecord<String, byte[]>> awaitRecords(String key, int count) {
+        try (KafkaTopic topic = kafka.topic(TOPIC)) {
+            return topic.await(count, record -> key.equals(record.key()));
         }
-        return found;
     }
 
-    void publishAgain(ConsumerRecord<String, String> record) throws InterruptedException, ExecutionException {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrapServers()), new StringSerializer(), new StringSerializer())) {
+    void publishAgain(ConsumerRecord<String, byte[]> record) throws InterruptedException, ExecutionException {
+        try (KafkaProducer<String, byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrapServers()), new StringSerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(
                             TOPIC, record.partition(), record.key(), record.value(), record.headers()))
                     .get();

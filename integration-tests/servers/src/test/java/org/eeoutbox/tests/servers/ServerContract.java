@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.KafkaTopic;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -123,7 +123,7 @@ abstract class ServerContract {
         book("transfers", "duplicate", 2);
 
         assertThat(backends.awaitRecords("duplicate", 3))
-                .extracting(ConsumerRecord::value)
+                .extracting(KafkaTopic::text)
                 .containsExactly(
                         "{\"account\":\"duplicate\",\"amount\":1}",
                         "{\"account\":\"duplicate\",\"amount\":1}",

@@ -1,15 +1,11 @@
 package org.eeoutbox.tests.inbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringDeserializer;
+import org.eeoutbox.lab.KafkaTopic;
 import org.jspecify.annotations.NullMarked;
 
 /** Builds CloudEvents as a producer without an outbox does. All have one key, so they arrive in order. */
@@ -34,19 +30,11 @@ record ForeignProducer(String topic, String source) {
     }
 
     /** Waits for dead letters of the channel that is named after the topic, and returns their bodies. */
-    List<String> deadLetters(int count, Duration timeout) {
-        Map<String, Object> config = Map.of(
-                "bootstrap.servers", System.getProperty("kafka.bootstrap.servers"),
-                "group.id", "dead-letters",
-                "auto.offset.reset", "earliest");
-        List<String> bodies = new ArrayList<>();
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of("dead-letter-topic-" + topic));
-            await().pollInSameThread().atMost(timeout).until(() -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(letter -> bodies.add(letter.value()));
-                return bodies.size() >= count;
-            });
+    List<String> deadLetters(int count) {
+        try (KafkaTopic letters = new KafkaTopic("dead-letter-topic-" + topic)) {
+            return letters.await(count, letter -> true).stream()
+                    .map(KafkaTopic::text)
+                    .toList();
         }
-        return bodies;
     }
 }

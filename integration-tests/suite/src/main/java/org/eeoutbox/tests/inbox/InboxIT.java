@@ -182,7 +182,7 @@ class InboxIT {
         for (ProducerRecord<String, String> record : records) {
             send(record);
         }
-        assertThat(producer.deadLetters(records.size(), PATIENCE))
+        assertThat(producer.deadLetters(records.size()))
                 .isEqualTo(records.stream().map(ProducerRecord::value).toList());
     }
 

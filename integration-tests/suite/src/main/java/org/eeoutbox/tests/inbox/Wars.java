@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.inbox;
 
 import java.util.List;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
 import org.eeoutbox.tests.inbox.smallrye.KafkaConsumers;
@@ -15,18 +16,14 @@ final class Wars {
         TestWar war = new TestWar()
                 .outbox()
                 .packagesOf(Billing.class)
+                .classes(KafkaTopic.class)
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
                 .config("outbox.source", "/sales")
                 .config("outbox.inbox.strict.order", "reject")
-                .config("outbox.inbox.careful.order", "reject");
-        for (String channel : List.of("sales", "billed")) {
-            String prefix = "mp.messaging.outgoing." + channel + ".";
-            war.config(prefix + "topic", channel)
-                    .config(prefix + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer")
-                    .config(prefix + "max-inflight-messages", "10000");
-            Server.current().kafkaChannel().forEach((attribute, value) -> war.config(prefix + attribute, value));
-        }
+                .config("outbox.inbox.careful.order", "reject")
+                .kafkaChannel("sales", "sales")
+                .kafkaChannel("billed", "billed");
         incoming(war, "sold", "sales", "billing");
         if (hasSmallRye()) {
             List.of("documented", "defaults", "untyped").forEach(name -> incoming(war, name, name, name));

@@ -33,6 +33,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -57,12 +58,14 @@ class DeliveryIT {
     @Inject
     UserTransaction transaction;
 
-    private Topic topic;
+    private KafkaTopic topic;
 
     @Deployment
     static WebArchive war() {
         return Shops.war("delivery")
                 .classes(PaymentTaken.class)
+                .config("outbox.channels", "by-server")
+                .serversKafkaChannel("by-server", "delivery")
                 .config(AesGcmProtector.KEYS_KEY, "k1:AAECAwQFBgcICQoLDA0ODw==")
                 .build();
     }
@@ -72,7 +75,7 @@ class DeliveryIT {
         Shops.createTable(dataSource);
         String marker = commitMarker();
         await().atMost(Duration.ofSeconds(60)).until(() -> {
-            topic = new Topic("delivery");
+            topic = new KafkaTopic("delivery");
             return topic.await(record -> record.key().equals(marker)) != null;
         });
     }
@@ -91,9 +94,9 @@ class DeliveryIT {
         shop.place(id);
 
         ConsumerRecord<String, byte[]> record = topic.await(r -> id.equals(r.key()));
-        assertThat(Topic.text(record))
+        assertThat(KafkaTopic.text(record))
                 .isEqualTo("{\"note\":\"é 漢 🎉 s3cret-marker\",\"orderId\":\"" + id + "\",\"total\":12.50}");
-        Map<String, String> headers = Topic.headers(record);
+        Map<String, String> headers = KafkaTopic.headers(record);
         assertThat(headers)
                 .containsEntry("ce_specversion", "1.0")
                 .containsEntry("ce_source", "/shop")
@@ -115,8 +118,8 @@ class DeliveryIT {
         shop.fireAll(List.of(new PaymentTaken(id, "DE02120300000000202051")));
 
         ConsumerRecord<String, byte[]> record = topic.await(r -> id.equals(r.key()));
-        assertThat(Topic.text(record)).doesNotContain("DE02");
-        assertThat(Topic.headers(record)).containsEntry("content-type", AesGcmProtector.CONTENT_TYPE);
+        assertThat(KafkaTopic.text(record)).doesNotContain("DE02");
+        assertThat(KafkaTopic.headers(record)).containsEntry("content-type", AesGcmProtector.CONTENT_TYPE);
         AesGcmProtector protector =
                 AesGcmProtector.of(ConfigProvider.getConfig()).orElseThrow();
         assertThat(new String(protector.reveal(record.value()), StandardCharsets.UTF_8))
@@ -125,7 +128,7 @@ class DeliveryIT {
 
     @Test
     void anEventOfAStartupSingletonArrives() {
-        assertThat(Topic.headers(topic.await(record -> record.key().equals(Opening.ID))))
+        assertThat(KafkaTopic.headers(topic.await(record -> record.key().equals(Opening.ID))))
                 .containsEntry("ce_sequence", "1");
     }
 
@@ -158,9 +161,9 @@ class DeliveryIT {
         shop.fireAll(IntStream.range(0, 50)
                 .mapToObj(i -> new OrderPlaced(id, BigDecimal.valueOf(i), "n" + i))
                 .toList());
-        topic.await(record -> id.equals(record.key()) && Topic.text(record).contains("\"n49\""));
+        topic.await(record -> id.equals(record.key()) && KafkaTopic.text(record).contains("\"n49\""));
         assertThat(topic.recordsOf(id))
-                .extracting(record -> Topic.headers(record).get("ce_sequence"))
+                .extracting(record -> KafkaTopic.headers(record).get("ce_sequence"))
                 .containsExactlyElementsOf(
                         IntStream.rangeClosed(1, 50).mapToObj(Integer::toString).toList());
     }
@@ -180,9 +183,9 @@ class DeliveryIT {
         writers.shutdown();
         for (String id : ids) {
             topic.await(record -> id.equals(record.key())
-                    && Topic.headers(record).get("ce_sequence").equals("40"));
+                    && KafkaTopic.headers(record).get("ce_sequence").equals("40"));
             assertThat(topic.recordsOf(id))
-                    .extracting(record -> Topic.headers(record).get("ce_sequence"))
+                    .extracting(record -> KafkaTopic.headers(record).get("ce_sequence"))
                     .containsExactlyElementsOf(IntStream.rangeClosed(1, 40)
                             .mapToObj(Integer::toString)
                             .toList());
@@ -206,45 +209,54 @@ class DeliveryIT {
         shop.fireAll(events);
 
         topic.await(record -> id.equals(record.key())
-                && Topic.headers(record).get("ce_sequence").equals(Integer.toString(events.size())));
+                && KafkaTopic.headers(record).get("ce_sequence").equals(Integer.toString(events.size())));
         List<ConsumerRecord<String, byte[]>> records = topic.recordsOf(id);
         for (int i = 0; i < notes.size(); i++) {
-            JsonObject json = Json.createReader(new StringReader(Topic.text(records.get(i))))
+            JsonObject json = Json.createReader(new StringReader(KafkaTopic.text(records.get(i))))
                     .readObject();
             assertThat(json.getString("note")).isEqualTo(notes.get(i));
             assertThat(json.getJsonNumber("total").bigDecimalValue()).isEqualTo(total);
         }
-        assertThat(Topic.text(records.get(notes.size()))).isEqualTo("{\"orderId\":\"" + id + "\"}");
+        assertThat(KafkaTopic.text(records.get(notes.size()))).isEqualTo("{\"orderId\":\"" + id + "\"}");
     }
 
     @Test
     void bytesArriveAsTheyWereAppended() throws Exception {
+        assertBytesArrive("orders");
+    }
+
+    @Test
+    void bytesArriveThroughTheServersOwnConnector() throws Exception {
+        assertBytesArrive("by-server");
+    }
+
+    private void assertBytesArrive(String channel) throws Exception {
         String id = unique();
         byte[] large = new byte[1_000_000];
         new Random(42).nextBytes(large);
         transaction.begin();
-        append(id, large, "first");
-        append(id, new byte[0], "empty");
-        append(id, null, "tombstone");
+        append(channel, id, large, "first");
+        append(channel, id, new byte[0], "empty");
+        append(channel, id, null, "tombstone");
         transaction.commit();
 
-        topic.await(record ->
-                id.equals(record.key()) && Topic.headers(record).get("ce_type").equals("tombstone"));
+        topic.await(record -> id.equals(record.key())
+                && KafkaTopic.headers(record).get("ce_type").equals("tombstone"));
         List<ConsumerRecord<String, byte[]>> records = topic.recordsOf(id);
         assertThat(records).hasSize(3);
         assertThat(Arrays.equals(records.get(0).value(), large)).isTrue();
         assertThat(records.get(1).value()).isEmpty();
         assertThat(records.get(2).value()).isNull();
-        assertThat(Topic.headers(records.get(0)))
+        assertThat(KafkaTopic.headers(records.get(0)))
                 .containsEntry("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01")
                 .containsEntry("note", "é 漢 🎉")
                 .containsEntry("content-type", "application/octet-stream");
     }
 
-    private void append(String id, byte[] payload, String type) {
+    private void append(String channel, String id, byte[] payload, String type) {
         OutboxMessage.Builder message = OutboxMessage.about("parcel", id)
                 .type(type)
-                .channel("orders")
+                .channel(channel)
                 .contentType("application/octet-stream")
                 .header("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01")
                 .header("note", "é 漢 🎉");
@@ -271,7 +283,8 @@ class DeliveryIT {
     private int pending() throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM outbox_event WHERE channel = 'orders'")) {
+                ResultSet row = statement.executeQuery(
+                        "SELECT COUNT(*) FROM outbox_event WHERE channel IN ('orders', 'by-server')")) {
             row.next();
             return row.getInt(1);
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -45,7 +46,7 @@ class FrozenBrokerIT {
         List<String> orders =
                 IntStream.range(0, 20).mapToObj(i -> "frozen-" + i).toList();
         place("before-freeze");
-        try (Topic topic = new Topic("frozen")) {
+        try (KafkaTopic topic = new KafkaTopic("frozen")) {
             topic.await(record -> record.key().equals("before-freeze"));
         }
         Lab.kafka().freeze();
@@ -55,7 +56,7 @@ class FrozenBrokerIT {
             Lab.kafka().kill();
             Lab.kafka().start();
         }
-        try (Topic topic = new Topic("frozen")) {
+        try (KafkaTopic topic = new KafkaTopic("frozen")) {
             orders.forEach(order -> topic.await(record -> record.key().equals(order)));
         }
     }

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.TestWar;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -55,7 +56,7 @@ public abstract class LogContract {
     @Test
     void whatAnotherProgramHasWrittenLeavesAtOnceAlsoAfterTheStreamWasCut() throws SQLException {
         int first = awaitStreamOtherThan(0);
-        try (Topic topic = new Topic("log")) {
+        try (KafkaTopic topic = new KafkaTopic("log")) {
             assertLeavesSoon(topic);
             query("SELECT pg_terminate_backend(" + first + ")::int");
             awaitStreamOtherThan(first);
@@ -63,7 +64,7 @@ public abstract class LogContract {
         }
     }
 
-    private static void assertLeavesSoon(Topic topic) throws SQLException {
+    private static void assertLeavesSoon(KafkaTopic topic) throws SQLException {
         String id = UUID.randomUUID().toString();
         Instant written = Instant.now();
         try (Connection connection = Lab.database().getConnection();

@@ -29,6 +29,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -54,7 +55,7 @@ class MariaDbIT {
     @Inject
     UserTransaction transaction;
 
-    private Topic topic;
+    private KafkaTopic topic;
 
     @Deployment
     static WebArchive war() {
@@ -65,7 +66,7 @@ class MariaDbIT {
     @BeforeEach
     void open() throws SQLException {
         Shops.createTable(dataSource);
-        topic = new Topic("mariadb");
+        topic = new KafkaTopic("mariadb");
     }
 
     @AfterEach
@@ -82,10 +83,12 @@ class MariaDbIT {
         Instant before = Instant.now();
         shop.place(id);
         ConsumerRecord<String, byte[]> record = topic.await(r -> id.equals(r.key()));
-        assertThat(Topic.text(record))
+        assertThat(KafkaTopic.text(record))
                 .isEqualTo("{\"note\":\"é 漢 🎉 s3cret-marker\",\"orderId\":\"" + id + "\",\"total\":12.50}");
-        assertThat(Topic.headers(record)).containsEntry("ce_sequence", "1").containsEntry("ce_previoussequence", "0");
-        assertThat(Instant.parse(Topic.headers(record).get("ce_time"))).isBetween(before, Instant.now());
+        assertThat(KafkaTopic.headers(record))
+                .containsEntry("ce_sequence", "1")
+                .containsEntry("ce_previoussequence", "0");
+        assertThat(Instant.parse(KafkaTopic.headers(record).get("ce_time"))).isBetween(before, Instant.now());
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(
                                 count(
@@ -136,7 +139,7 @@ class MariaDbIT {
                 .mapToObj(i -> new OrderPlaced(id, BigDecimal.valueOf(i), "n" + i))
                 .toList());
         shop.placeWithNote(id, PurchaseOrder.FIRE);
-        topic.await(record -> id.equals(record.key()) && Topic.text(record).contains("post-persist"));
+        topic.await(record -> id.equals(record.key()) && KafkaTopic.text(record).contains("post-persist"));
         assertThat(sequences(id)).containsExactlyElementsOf(upTo(51));
     }
 
@@ -158,7 +161,7 @@ class MariaDbIT {
         writers.shutdown();
         for (String id : ids) {
             topic.await(record -> id.equals(record.key())
-                    && Topic.headers(record).get("ce_sequence").equals("80"));
+                    && KafkaTopic.headers(record).get("ce_sequence").equals("80"));
             assertThat(sequences(id)).containsExactlyElementsOf(upTo(80));
         }
     }
@@ -177,11 +180,11 @@ class MariaDbIT {
         outbox.append(message(id, "empty").payload(new byte[0]).build());
         outbox.append(message(id, "tombstone").build());
         transaction.commit();
-        topic.await(record ->
-                id.equals(record.key()) && Topic.headers(record).get("ce_type").equals("delayed"));
+        topic.await(record -> id.equals(record.key())
+                && KafkaTopic.headers(record).get("ce_type").equals("delayed"));
         List<ConsumerRecord<String, byte[]>> records = topic.recordsOf(id);
         assertThat(records)
-                .extracting(record -> Topic.headers(record).get("ce_type"))
+                .extracting(record -> KafkaTopic.headers(record).get("ce_type"))
                 .containsExactly("large", "empty", "tombstone", "delayed");
         assertThat(Arrays.equals(records.get(0).value(), large)).isTrue();
         assertThat(records.get(1).value()).isEmpty();
@@ -200,7 +203,7 @@ class MariaDbIT {
         }
         transaction.commit();
         topic.await(record -> id.equals(record.key())
-                && Topic.headers(record).get("ce_sequence").equals("20"));
+                && KafkaTopic.headers(record).get("ce_sequence").equals("20"));
         assertThat(sequences(id)).containsExactlyElementsOf(upTo(20));
     }
 
@@ -214,7 +217,7 @@ class MariaDbIT {
 
     private List<String> sequences(String id) {
         return topic.recordsOf(id).stream()
-                .map(record -> Topic.headers(record).get("ce_sequence"))
+                .map(record -> KafkaTopic.headers(record).get("ce_sequence"))
                 .toList();
     }
 

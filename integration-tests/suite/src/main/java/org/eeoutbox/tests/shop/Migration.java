@@ -6,14 +6,11 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.OutboxScripts;
 
 /** Makes the outbox's tables when the application starts, as Flyway or Liquibase would. */
 @Singleton
@@ -33,18 +30,12 @@ public class Migration {
             statement.execute("DROP SCHEMA IF EXISTS " + SCHEMA + " CASCADE");
             statement.execute("CREATE SCHEMA " + SCHEMA);
             statement.execute("SET search_path TO " + SCHEMA);
-            for (String script : List.of("v1", "v2", "v3")) {
-                statement.execute(read("/META-INF/outbox/ddl/postgresql/" + script + ".sql"));
+            for (String script : OutboxScripts.of("postgresql")) {
+                statement.execute(script);
             }
             statement.execute("RESET search_path");
-        } catch (IOException | SQLException e) {
+        } catch (SQLException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    private static String read(String resource) throws IOException {
-        try (InputStream in = Migration.class.getResourceAsStream(resource)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

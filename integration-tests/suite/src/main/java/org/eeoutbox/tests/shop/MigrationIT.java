@@ -7,6 +7,8 @@ import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.KafkaTopic;
+import org.eeoutbox.lab.OutboxScripts;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -25,7 +27,7 @@ class MigrationIT {
     @Deployment
     static WebArchive war() {
         return Shops.war(Migration.SCHEMA)
-                .classes(Migration.class)
+                .classes(Migration.class, OutboxScripts.class)
                 .config("outbox.schema", "await")
                 .config("outbox.table.schema", Migration.SCHEMA)
                 .build()
@@ -36,7 +38,7 @@ class MigrationIT {
     void eventsArrive() throws SQLException {
         Shops.createTable(dataSource);
         String id = UUID.randomUUID().toString();
-        try (Topic topic = new Topic(Migration.SCHEMA)) {
+        try (KafkaTopic topic = new KafkaTopic(Migration.SCHEMA)) {
             shop.place(id);
             assertThat(topic.await(record -> id.equals(record.key())).value()).isNotEmpty();
         }

@@ -28,6 +28,7 @@ import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
@@ -88,7 +89,7 @@ class MinimalConfigurationIT {
                         .replace("\n", " \r\n");
         return new TestWar()
                 .outbox()
-                .classes(Minimal.class, Topic.class)
+                .classes(Minimal.class, KafkaTopic.class)
                 .unit(Server.current().dataSource())
                 .resource("META-INF/services/" + ConfigSource.class.getName(), Minimal.Environment.class.getName())
                 .build()
@@ -115,7 +116,7 @@ class MinimalConfigurationIT {
         var arrived =
                 publish(() -> events.fire(new Minimal.Paid("P1", "s3cret-marker", Instant.EPOCH)), "minimal", "P1");
 
-        assertThat(Topic.text(arrived)).doesNotContain("s3cret-marker");
+        assertThat(KafkaTopic.text(arrived)).doesNotContain("s3cret-marker");
         assertThat(AesGcmProtector.withKeys(KEYS).reveal(arrived.value()))
                 .asString(StandardCharsets.UTF_8)
                 .contains("\"account\":\"s3cret-marker\"", "\"paid_at\":\"1970-01-01T00:00:00Z\"");
@@ -144,7 +145,7 @@ class MinimalConfigurationIT {
         var arrived = publish(
                 () -> events.fire(new Minimal.Placed(new Minimal.OrderId(id), "north")), "minimal", id.toString());
 
-        assertThat(Topic.headers(arrived))
+        assertThat(KafkaTopic.headers(arrived))
                 .containsAllEntriesOf(Map.of("region", "north", "tenant", "Müller", "ce_tenant", "Müller"))
                 .doesNotContainKey("ce_region");
     }
@@ -153,7 +154,7 @@ class MinimalConfigurationIT {
     void aProfileAloneDefinesAChannelAndAnEvent() throws Exception {
         var arrived = publish(() -> events.fire(new Minimal.Shipped("S1")), "minimal-shipments", "S1");
 
-        assertThat(Topic.headers(arrived))
+        assertThat(KafkaTopic.headers(arrived))
                 .containsEntry("ce_type", "shipment.shipped")
                 .doesNotContainKey("ce_sequence");
         assertThat(hasProducer("from-profile")).isTrue();
@@ -169,7 +170,7 @@ class MinimalConfigurationIT {
 
         var arrived = publish(() -> outbox.append(message), "env-minimal", "E1");
 
-        assertThat(Topic.headers(arrived)).containsEntry("ce_tenant", "Müller");
+        assertThat(KafkaTopic.headers(arrived)).containsEntry("ce_tenant", "Müller");
         assertThat(hasProducer("from-environment")).isTrue();
     }
 
@@ -186,7 +187,7 @@ class MinimalConfigurationIT {
         transaction.begin();
         work.run();
         transaction.commit();
-        try (Topic topic = new Topic(topicName)) {
+        try (KafkaTopic topic = new KafkaTopic(topicName)) {
             return topic.await(each -> each.key().equals(key));
         }
     }

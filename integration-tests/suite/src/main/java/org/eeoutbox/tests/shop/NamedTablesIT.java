@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.KafkaTopic;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -34,7 +35,7 @@ class NamedTablesIT {
     @Resource(lookup = "java:comp/env/jdbc/outbox-test")
     DataSource dataSource;
 
-    private Topic topic;
+    private KafkaTopic topic;
 
     @Deployment
     static WebArchive war() {
@@ -47,7 +48,7 @@ class NamedTablesIT {
     @BeforeEach
     void open() throws SQLException {
         Shops.createTable(dataSource);
-        topic = new Topic("named");
+        topic = new KafkaTopic("named");
     }
 
     @AfterEach
@@ -69,9 +70,9 @@ class NamedTablesIT {
 
         topic.await(record -> record.key().equals(unordered.toString()));
         topic.await(record -> record.key().equals(callback));
-        topic.await(record -> record.key().equals(id) && Topic.text(record).contains("\"n49\""));
+        topic.await(record -> record.key().equals(id) && KafkaTopic.text(record).contains("\"n49\""));
         assertThat(topic.recordsOf(id))
-                .extracting(record -> Topic.headers(record).get("ce_sequence"))
+                .extracting(record -> KafkaTopic.headers(record).get("ce_sequence"))
                 .containsExactlyElementsOf(
                         IntStream.rangeClosed(1, 51).mapToObj(Integer::toString).toList());
         await().atMost(Duration.ofSeconds(30))

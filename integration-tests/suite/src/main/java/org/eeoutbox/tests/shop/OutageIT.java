@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Lab;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -77,7 +78,7 @@ class OutageIT {
         Lab.kafka().start();
         over.set(true);
 
-        try (Topic topic = new Topic("outage")) {
+        try (KafkaTopic topic = new KafkaTopic("outage")) {
             for (int client = 0; client < CLIENTS; client++) {
                 long[] counts = placed.get(client).get();
                 for (int aggregate = 0; aggregate < AGGREGATES_PER_CLIENT; aggregate++) {
@@ -102,13 +103,13 @@ class OutageIT {
         }
     }
 
-    private static void assertDelivered(Topic topic, String id, long count) {
+    private static void assertDelivered(KafkaTopic topic, String id, long count) {
         assertThat(count).isPositive();
         topic.await(record -> id.equals(record.key())
-                && Topic.headers(record).get("ce_sequence").equals(Long.toString(count)));
+                && KafkaTopic.headers(record).get("ce_sequence").equals(Long.toString(count)));
         Set<String> seen = new HashSet<>();
         List<Long> firstDeliveries = topic.recordsOf(id).stream()
-                .map(Topic::headers)
+                .map(KafkaTopic::headers)
                 .filter(headers -> seen.add(headers.get("ce_id")))
                 .map(headers -> Long.valueOf(headers.get("ce_sequence")))
                 .toList();

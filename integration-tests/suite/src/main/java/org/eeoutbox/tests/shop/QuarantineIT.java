@@ -23,6 +23,7 @@ import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -53,7 +54,7 @@ class QuarantineIT {
     @Resource(lookup = "java:comp/env/jdbc/outbox-test")
     DataSource dataSource;
 
-    private Topic topic;
+    private KafkaTopic topic;
     private final String id = UUID.randomUUID().toString();
 
     @Deployment
@@ -67,7 +68,7 @@ class QuarantineIT {
         String marker = UUID.randomUUID().toString();
         append(message(marker, "marker"));
         eventually().until(() -> {
-            topic = new Topic("quarantine");
+            topic = new KafkaTopic("quarantine");
             return topic.await(record -> record.key().equals(marker)) != null;
         });
     }
@@ -99,11 +100,11 @@ class QuarantineIT {
         operator.repair(
                 refused, Repair.payload("2".getBytes(StandardCharsets.UTF_8)), Intent.because("it was too large"));
         operator.republish(refused, Intent.because("repaired"));
-        topic.await(record -> record.key().equals(id) && Topic.text(record).equals("4"));
+        topic.await(record -> record.key().equals(id) && KafkaTopic.text(record).equals("4"));
         List<ConsumerRecord<String, byte[]>> records = topic.recordsOf(id);
-        assertThat(records).extracting(Topic::text).containsExactly("1", "2", "3", "4");
+        assertThat(records).extracting(KafkaTopic::text).containsExactly("1", "2", "3", "4");
         assertThat(records)
-                .extracting(record -> Topic.headers(record).get("ce_previoussequence"))
+                .extracting(record -> KafkaTopic.headers(record).get("ce_previoussequence"))
                 .containsExactly("0", "1", "2", "3");
         eventually()
                 .until(() -> texts("SELECT COUNT(*) FROM outbox_blocked WHERE aggregateid = ?", id)
@@ -117,14 +118,14 @@ class QuarantineIT {
     @Test
     void aChannelThatSkipsGoesOnWithoutARefusedEventAndAnnouncesNoGap() throws Exception {
         append(skipping("1"), skipping("x".repeat(TOO_LARGE)), skipping("3"));
-        topic.await(record -> record.key().equals(id) && Topic.text(record).equals("3"));
+        topic.await(record -> record.key().equals(id) && KafkaTopic.text(record).equals("3"));
         assertThat(topic.recordsOf(id))
-                .extracting(record -> Topic.headers(record).get("ce_previoussequence"))
+                .extracting(record -> KafkaTopic.headers(record).get("ce_previoussequence"))
                 .containsExactly("0", "1");
         append(skipping("4"));
         ConsumerRecord<String, byte[]> fourth = topic.await(
-                record -> record.key().equals(id) && Topic.text(record).equals("4"));
-        assertThat(Topic.headers(fourth))
+                record -> record.key().equals(id) && KafkaTopic.text(record).equals("4"));
+        assertThat(KafkaTopic.headers(fourth))
                 .containsEntry("ce_previoussequence", "3")
                 .containsEntry("ce_sequence", "4");
         assertThat(texts("SELECT sequence FROM outbox_quarantine WHERE aggregateid = ?", id))
@@ -146,7 +147,8 @@ class QuarantineIT {
     @Test
     void aRowOfATypeThatTheApplicationDoesNotKnowLeaves() throws Exception {
         insert("{\"traceparent\":\"00-1-2-01\"}", "from before");
-        assertThat(Topic.text(topic.await(record -> record.key().equals(id)))).isEqualTo("from before");
+        assertThat(KafkaTopic.text(topic.await(record -> record.key().equals(id))))
+                .isEqualTo("from before");
     }
 
     @Test
@@ -191,8 +193,8 @@ class QuarantineIT {
         operations.as("ada").skip(new AggregateKey("orders", "order", id), first, Intent.because("nobody needs it"));
         ConsumerRecord<String, byte[]> second =
                 topic.await(record -> record.key().equals(id));
-        assertThat(Topic.text(second)).isEqualTo("2");
-        assertThat(Topic.headers(second)).containsEntry("ce_previoussequence", "0");
+        assertThat(KafkaTopic.text(second)).isEqualTo("2");
+        assertThat(KafkaTopic.headers(second)).containsEntry("ce_previoussequence", "0");
     }
 
     private static OutboxMessage message(String aggregateId, String text) {

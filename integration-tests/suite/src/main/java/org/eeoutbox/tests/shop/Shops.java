@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
 
@@ -16,7 +17,7 @@ final class Shops {
         Shop.class,
         ShopResource.class,
         PurchaseOrder.class,
-        Topic.class,
+        KafkaTopic.class,
         OrderPlaced.class,
         OrderViewed.class,
         Unserialisable.class
@@ -31,34 +32,25 @@ final class Shops {
     }
 
     static TestWar war(String topic, String dataSource) {
-        TestWar war = new TestWar()
+        return new TestWar()
                 .outbox()
                 .classes(CLASSES)
                 .classes(Opening.class)
                 .unit(dataSource)
                 .config("outbox.schema", "create")
                 .config("outbox.source", "/shop")
-                .config(ORDERS + "topic", topic)
-                .config(ORDERS + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer")
+                .kafkaChannel("orders", topic)
                 .config(ORDERS + "linger.ms", "0")
-                .config(ORDERS + "max-inflight-messages", "10000")
                 .config(ORDERS + "batch.size", "131072");
-        Server.current().kafkaChannel().forEach((attribute, value) -> war.config(ORDERS + attribute, value));
-        return war;
     }
 
     /** With a second channel to the same topic, and a limit that is above the broker's client's. */
     static TestWar warWithASkippingChannel(String topic) {
-        String skipping = "mp.messaging.outgoing.skipping.";
-        TestWar war = war(topic)
+        return war(topic)
                 .config("outbox.payload.max-bytes", "4000000")
                 .config("outbox.channels", "skipping")
                 .config("outbox.channel.skipping.on-quarantine", "skip")
-                .config(skipping + "topic", topic)
-                .config(skipping + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer")
-                .config(skipping + "max-inflight-messages", "10000");
-        Server.current().kafkaChannel().forEach((attribute, value) -> war.config(skipping + attribute, value));
-        return war;
+                .kafkaChannel("skipping", topic);
     }
 
     static void createTable(DataSource dataSource) throws SQLException {

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -41,7 +42,7 @@ class SmallPoolIT {
         Shops.createTable(anotherPool);
         List<String> orders =
                 Stream.generate(() -> UUID.randomUUID().toString()).limit(100).toList();
-        try (Topic topic = new Topic("small-pool")) {
+        try (KafkaTopic topic = new KafkaTopic("small-pool")) {
             for (String order : orders) {
                 place(order);
             }
@@ -55,7 +56,7 @@ class SmallPoolIT {
     @Test
     void aLostConnectionIsReplaced() throws SQLException {
         Shops.createTable(anotherPool);
-        try (Topic topic = new Topic("small-pool")) {
+        try (KafkaTopic topic = new KafkaTopic("small-pool")) {
             for (int i = 0; i < 3; i++) {
                 // Open Liberty would leave it to this thread until the request ends.
                 long process = CompletableFuture.supplyAsync(() -> Shops.number(pool, "SELECT pg_backend_pid()"))

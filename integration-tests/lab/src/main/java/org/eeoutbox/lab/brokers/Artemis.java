@@ -1,4 +1,4 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import jakarta.jms.JMSContext;
 import java.util.ArrayList;
@@ -8,6 +8,7 @@ import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.eeoutbox.lab.ArtemisBroker;
+import org.eeoutbox.lab.BrokerProcess;
 
 /** Artemis through {@code outbox-jms}: topics with shared durable subscriptions. */
 final class Artemis implements Broker {
@@ -28,8 +29,8 @@ final class Artemis implements Broker {
     }
 
     @Override
-    public int port() {
-        return process.port();
+    public BrokerProcess process() {
+        return process;
     }
 
     @Override
@@ -58,7 +59,7 @@ final class Artemis implements Broker {
                 Map.of(
                         "connector", "outbox-jms",
                         "initial-context-factory", "org.apache.activemq.artemis.jndi.ActiveMQInitialContextFactory",
-                        "provider-url", "tcp://127.0.0.1:" + port + (port == port() ? "" : BEHIND_PROXY),
+                        "provider-url", "tcp://127.0.0.1:" + port + (port == process.port() ? "" : BEHIND_PROXY),
                         "destination-type", "topic"),
                 "destination",
                 "subscription");
@@ -67,26 +68,5 @@ final class Artemis implements Broker {
     @Override
     public MessageReader reader(List<String> topics) {
         return new ArtemisReader(process.url(), topics);
-    }
-
-    @Override
-    public void stop() {
-        Signals.terminate(process.pid());
-        process.kill();
-    }
-
-    @Override
-    public void kill() {
-        process.kill();
-    }
-
-    @Override
-    public void start() {
-        process.start();
-    }
-
-    @Override
-    public void close() {
-        process.close();
     }
 }

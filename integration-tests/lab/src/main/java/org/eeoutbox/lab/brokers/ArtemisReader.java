@@ -1,4 +1,4 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;

@@ -1,4 +1,4 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import org.eeoutbox.lab.BrokerProcess;
 import org.eeoutbox.lab.RabbitMqBroker;
 
 /** RabbitMQ through {@code outbox-rabbitmq}: an exchange per topic and a queue per subscription. */
@@ -32,8 +33,8 @@ final class RabbitMq implements Broker {
     }
 
     @Override
-    public int port() {
-        return process.port();
+    public BrokerProcess process() {
+        return process;
     }
 
     @Override
@@ -68,26 +69,5 @@ final class RabbitMq implements Broker {
     @Override
     public MessageReader reader(List<String> topics) {
         return new RabbitMqReader(factory, topics);
-    }
-
-    @Override
-    public void stop() {
-        Signals.terminate(process.pid());
-        process.kill();
-    }
-
-    @Override
-    public void kill() {
-        process.kill();
-    }
-
-    @Override
-    public void start() {
-        process.start();
-    }
-
-    @Override
-    public void close() {
-        process.close();
     }
 }

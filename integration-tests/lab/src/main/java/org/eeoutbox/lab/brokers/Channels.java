@@ -1,4 +1,4 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import java.util.HashMap;
 import java.util.List;

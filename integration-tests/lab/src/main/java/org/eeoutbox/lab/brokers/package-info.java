@@ -1,5 +1,5 @@
 /** The brokers of {@code bin/demo} and {@code bin/faults}, behind one interface. */
 @NullMarked
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import org.jspecify.annotations.NullMarked;

@@ -81,7 +81,10 @@ class PipelineOrderIT {
 
     @BeforeAll
     static void start() {
-        broker = TestKafka.broker().config("broker.session.timeout.ms", "6000").start();
+        broker = KafkaBroker.builder()
+                .config("auto.create.topics.enable", "false")
+                .config("broker.session.timeout.ms", "6000")
+                .start();
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }
 
@@ -290,15 +293,11 @@ class PipelineOrderIT {
     }
 
     private List<Integer> stored() {
-        return TestKafka.records(broker, topic).stream()
-                .map(each -> (int) each.value()[0])
-                .toList();
+        return broker.records(topic).stream().map(each -> (int) each.value()[0]).toList();
     }
 
     private List<Integer> storedPartitions() {
-        return TestKafka.records(broker, topic).stream()
-                .map(ConsumerRecord::partition)
-                .toList();
+        return broker.records(topic).stream().map(ConsumerRecord::partition).toList();
     }
 
     private static List<Integer> upTo(int last) {

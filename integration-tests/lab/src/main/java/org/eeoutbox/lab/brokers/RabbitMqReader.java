@@ -1,4 +1,4 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;

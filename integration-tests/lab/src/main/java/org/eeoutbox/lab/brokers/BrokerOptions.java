@@ -1,4 +1,4 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,23 +1,22 @@
-package org.eeoutbox.brokers;
+package org.eeoutbox.lab.brokers;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import org.apache.kafka.common.TopicPartition;
+import org.eeoutbox.lab.BrokerProcess;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.lab.Ports;
 
 /** Kafka, whose connectors the applications configure themselves. */
 final class Kafka implements Broker {
 
-    private final int port = Ports.choose(0);
     private final int partitions;
     private final KafkaBroker process;
 
     Kafka(BrokerOptions options) {
         partitions = options.partitions();
         KafkaBroker.Builder builder =
-                KafkaBroker.builder().port(port).directory(options.directory().resolve("kafka"));
+                KafkaBroker.builder().directory(options.directory().resolve("kafka"));
         if (options.limitSize()) {
             builder.config("message.max.bytes", Integer.toString(BrokerOptions.MAX_MESSAGE_BYTES));
         }
@@ -29,8 +28,8 @@ final class Kafka implements Broker {
     }
 
     @Override
-    public int port() {
-        return port;
+    public BrokerProcess process() {
+        return process;
     }
 
     @Override
@@ -45,30 +44,6 @@ final class Kafka implements Broker {
 
     @Override
     public MessageReader reader(List<String> topics) {
-        return new KafkaReader(
-                process.bootstrapServers(),
-                topics.stream()
-                        .flatMap(topic -> IntStream.range(0, partitions).mapToObj(i -> new TopicPartition(topic, i)))
-                        .toList());
-    }
-
-    @Override
-    public void stop() {
-        process.stop();
-    }
-
-    @Override
-    public void kill() {
-        process.kill();
-    }
-
-    @Override
-    public void start() {
-        process.start();
-    }
-
-    @Override
-    public void close() {
-        process.close();
+        return new KafkaReader(new KafkaTopic(process.bootstrapServers(), topics));
     }
 }
