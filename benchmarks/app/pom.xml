@@ -21,8 +21,15 @@
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-benchmarks-kit</artifactId>
+      <artifactId>outbox-benchmarks</artifactId>
       <version>${project.version}</version>
+      <classifier>kit</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>

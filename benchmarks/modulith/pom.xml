@@ -57,8 +57,15 @@
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-benchmarks-kit</artifactId>
+      <artifactId>outbox-benchmarks</artifactId>
       <version>${project.version}</version>
+      <classifier>kit</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Spring needs it at run time; the parent declares it as provided. -->
     <dependency>

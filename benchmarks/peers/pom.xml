@@ -20,15 +20,21 @@
     <hikari.version>5.1.0</hikari.version>
     <!-- The peers bring what they bring; nothing of it reaches the product. -->
     <enforcer.skip>true</enforcer.skip>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-benchmarks-kit</artifactId>
+      <artifactId>outbox-benchmarks</artifactId>
       <version>${project.version}</version>
+      <classifier>kit</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- for the log: the adapter, what a container gives it, the tables, and a database without its broker -->
     <dependency>

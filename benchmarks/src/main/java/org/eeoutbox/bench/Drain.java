@@ -27,7 +27,7 @@ import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore;
 
 /** A relay without a server around it, from a database to Kafka (acks=all); history is kept. */
-final class Drain {
+public final class Drain {
 
     static final int SHARDS = 8;
 
@@ -48,7 +48,7 @@ final class Drain {
         this.producer = producer;
     }
 
-    static KafkaProducer<String, byte[]> producer(String servers) {
+    public static KafkaProducer<String, byte[]> producer(String servers) {
         return new KafkaProducer<>(
                 Map.of("bootstrap.servers", servers, "acks", "all", "linger.ms", "0", "batch.size", "131072"),
                 new StringSerializer(),

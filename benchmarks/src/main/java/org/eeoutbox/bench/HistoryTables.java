@@ -22,7 +22,6 @@ import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.jspecify.annotations.NullMarked;
-import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /** One side of {@link HistoryBenchmark}: outbox tables in a PostgreSQL schema of their own. */
 @NullMarked
@@ -49,10 +48,7 @@ final class HistoryTables implements AutoCloseable {
 
     HistoryTables(Postgres server, String name) throws SQLException {
         this.name = name;
-        PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
-        source.setUrl(server.jdbcUrl());
-        source.setUser(server.user());
-        pool = JdbcConnectionPool.create(source);
+        pool = JdbcConnectionPool.create(server.poolSource());
         Schema schema = new Schema(pool, Schema.Mode.CREATE, new TableNames(name, "outbox_"));
         sql = schema.context().on(server.dataSource().getConnection());
         store = new JdbcOutboxStore(pool, schema, Drain.SHARDS, true);

@@ -1,7 +1,7 @@
 package org.eeoutbox.bench;
 
 /** What one transaction does, and what it is compared with. */
-enum Kind {
+public enum Kind {
     PERSIST("hand-written `em.persist`", "persist", 1, null),
     PERSIST_AGAIN("the same in the `sql` application (noise)", "persist", 1, PERSIST),
     ENTITY_UNORDERED("one unordered event, `entity`", "unordered", 1, PERSIST),
@@ -16,8 +16,8 @@ enum Kind {
     IDEMPOTENT_ORDERED("the same, of events whose order is checked", "idempotent-ordered", 1, KEY_BY_HAND);
 
     final String title;
-    final String path;
-    final int events;
+    private final String path;
+    private final int events;
     final Kind base;
 
     Kind(String title, String path, int events, Kind base) {
@@ -28,10 +28,15 @@ enum Kind {
     }
 
     /** The value of {@code outbox.capture} in the application that runs it. */
-    String capture() {
+    public String capture() {
         return switch (this) {
             case PERSIST_AGAIN, UNORDERED, ORDERED -> "sql";
             default -> "entity";
         };
+    }
+
+    /** The request that makes an application run such transactions. */
+    public String request(int connections, int millis) {
+        return "run?kind=" + path + "&events=" + events + "&threads=" + connections + "&millis=" + millis;
     }
 }

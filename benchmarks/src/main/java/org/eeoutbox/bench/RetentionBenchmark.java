@@ -23,7 +23,6 @@ import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.Postgres;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.mariadb.jdbc.MariaDbPoolDataSource;
-import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /**
  * What the relay and an application notice of retention at work on a large history. The history is there in both of a
@@ -61,11 +60,7 @@ final class RetentionBenchmark {
                 }
             } else {
                 try (Postgres server = Postgres.builder().fsync(true).start()) {
-                    PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
-                    source.setUrl(server.jdbcUrl());
-                    source.setUser(server.user());
-                    source.setPassword(server.password());
-                    JdbcConnectionPool pool = JdbcConnectionPool.create(source);
+                    JdbcConnectionPool pool = JdbcConnectionPool.create(server.poolSource());
                     run(PostgreSqlHistory::new, pool, producer, rounds, rows);
                     pool.dispose();
                 }

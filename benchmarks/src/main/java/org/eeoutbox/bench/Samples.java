@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The cost of each kind in each round at one number of connections, in microseconds of one connection. */
-final class Samples {
+public final class Samples {
 
     private final Map<Kind, List<Double>> costs = new EnumMap<>(Kind.class);
 
-    void add(Kind kind, double micros) {
+    public void add(Kind kind, double micros) {
         costs.computeIfAbsent(kind, k -> new ArrayList<>()).add(micros);
     }
 
     /** Rows of a table in Markdown; ratios are those of the pairs of one round. */
-    List<String> rows(int connections) {
+    public List<String> rows(int connections) {
         return costs.keySet().stream().map(kind -> row(connections, kind)).toList();
     }
 

@@ -49,10 +49,7 @@ final class ScaleBenchmark implements AutoCloseable {
     /** The outbox tables in a schema of their own. */
     private ScaleBenchmark(Postgres postgres, String schema, KafkaProducer<String, byte[]> producer)
             throws SQLException {
-        PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
-        source.setUrl(postgres.jdbcUrl());
-        source.setUser(postgres.user());
-        source.setPassword(postgres.password());
+        PGConnectionPoolDataSource source = postgres.poolSource();
         source.setCurrentSchema(schema);
         pool = JdbcConnectionPool.create(source);
         drain = new Drain(pool, producer);

@@ -20,7 +20,6 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig.Policy;
 import org.h2.jdbcx.JdbcConnectionPool;
-import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /**
  * What an application's transactions notice of a backlog that is being published, with and without a limit of the
@@ -49,11 +48,7 @@ final class ThrottleBenchmark {
         try (Postgres postgres = Postgres.builder().fsync(true).start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start();
                 KafkaProducer<String, byte[]> producer = Drain.producer(kafka.bootstrapServers())) {
-            PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
-            source.setUrl(postgres.jdbcUrl());
-            source.setUser(postgres.user());
-            source.setPassword(postgres.password());
-            JdbcConnectionPool pool = JdbcConnectionPool.create(source);
+            JdbcConnectionPool pool = JdbcConnectionPool.create(postgres.poolSource());
             pool.setMaxConnections(Business.CONNECTIONS + 4);
             new Schema(pool, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
             new ThrottleBenchmark(pool, new Drain(pool, producer)).run(rounds);

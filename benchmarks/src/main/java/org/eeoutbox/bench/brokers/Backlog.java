@@ -11,7 +11,6 @@ import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.spi.OutboxStore;
 import org.h2.jdbcx.JdbcConnectionPool;
-import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /** Pending events in PostgreSQL: orders of about 1 KB of JSON, spread evenly over the aggregates. */
 final class Backlog implements AutoCloseable {
@@ -37,11 +36,7 @@ final class Backlog implements AutoCloseable {
     private int appended;
 
     Backlog(Postgres postgres) throws SQLException {
-        PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
-        source.setUrl(postgres.jdbcUrl());
-        source.setUser(postgres.user());
-        source.setPassword(postgres.password());
-        pool = JdbcConnectionPool.create(source);
+        pool = JdbcConnectionPool.create(postgres.poolSource());
         schema = new Schema(pool, Schema.Mode.CREATE, TableNames.DEFAULT);
         schema.dialect();
     }

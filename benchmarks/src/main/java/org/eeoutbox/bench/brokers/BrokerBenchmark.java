@@ -2,16 +2,21 @@ package org.eeoutbox.bench.brokers;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
+import org.eeoutbox.bench.BatchedLoop;
 import org.eeoutbox.bench.Spread;
 import org.eeoutbox.lab.Postgres;
 
 /** Measures a connector's drain speed against a {@link BatchedLoop}, then the heap while the broker is down. */
 record BrokerBenchmark(Backlog backlog, Broker broker, Application application, int events) {
+
+    /** The relay's default. */
+    static final int BATCH = 1_000;
 
     private static final int WARM_UP_ROUNDS = 2;
     private static final int OUTAGE_SAMPLES = 7;
@@ -72,10 +77,26 @@ record BrokerBenchmark(Backlog backlog, Broker broker, Application application, 
 
     private Round round(boolean relayFirst) throws Exception {
         Callable<Long> relay = () -> application.drain(events);
-        Callable<Long> loop = new BatchedLoop(backlog, broker)::drain;
+        Callable<Long> loop = this::drainByHand;
         double first = eventsPerSecond(relayFirst ? relay : loop);
         double second = eventsPerSecond(relayFirst ? loop : relay);
         return relayFirst ? new Round(first, second) : new Round(second, first);
+    }
+
+    /** Publishes the backlog and returns the nanoseconds it took. */
+    private long drainByHand() throws Exception {
+        long begin = System.nanoTime();
+        try (Connection connection = backlog.connect();
+                BatchedLoop loop =
+                        new BatchedLoop(connection, BatchedLoop.Mode.DELETE, Backlog.CHANNEL, Broker.COLUMNS, BATCH)) {
+            int shard = 0;
+            while (shard < Backlog.SHARDS) {
+                if (!loop.publishBatch(shard, broker)) {
+                    shard++;
+                }
+            }
+        }
+        return System.nanoTime() - begin;
     }
 
     private double eventsPerSecond(Callable<Long> drain) throws Exception {

@@ -1,62 +1,176 @@
 package org.eeoutbox.bench.compare;
 
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import org.eeoutbox.bench.Kind;
+import org.eeoutbox.bench.Samples;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.PayaraMicroBuilder;
+import org.eeoutbox.lab.Postgres;
 
-/** What a transaction costs that fires an event, beside one that persists an equal entity by hand, with the relay off. */
+/**
+ * What firing an event and the inbox cost, compared with hand-written code, with the relay off. The comparison's table has
+ * three kinds of transaction, and {@code bin/bench capture} has all.
+ */
 final class Capture {
 
     static final String UNORDERED = "one unordered event";
     static final String ORDERED = "one ordered event";
     static final String RATIO = "throughput, ratio to by hand";
 
-    private static final String BY_HAND = "`em.persist` by hand";
-    private static final Map<String, String> KINDS =
-            Map.of(BY_HAND, "persist", UNORDERED, "unordered", ORDERED, "ordered");
+    private static final Map<Kind, String> ROWS = new EnumMap<>(Map.of(
+            Kind.PERSIST, "`em.persist` by hand", Kind.ENTITY_UNORDERED, UNORDERED, Kind.ENTITY_ORDERED, ORDERED));
     private static final List<Integer> CONNECTIONS = List.of(1, 4, 16);
     private static final int MILLIS = 300;
     private static final int WARM_UPS = 5;
     private static final int WARM_UP_MILLIS = 1_500;
+    private static final int WARM_UP_TRANSACTIONS = 240_000;
+    private static final Duration BOOT = Duration.ofMinutes(3);
 
-    private final PayaraOutbox server;
+    private final Database database;
+    private final BiFunction<Kind, String, String> application;
 
-    Capture(PayaraOutbox server) {
-        this.server = server;
+    Capture(PayaraOutbox server) throws SQLException {
+        this(server.database(), (kind, request) -> server.get(request));
+    }
+
+    /** Creates the tables that are written by hand, with the same columns, keys and indexes. */
+    private Capture(Database database, BiFunction<Kind, String, String> application) throws SQLException {
+        this.database = database;
+        this.application = application;
+        database.execute("""
+                CREATE SEQUENCE plain_position AS bigint CACHE 1;
+                CREATE TABLE plain_event (LIKE outbox_event INCLUDING ALL);
+                ALTER TABLE plain_event ALTER position SET DEFAULT nextval('plain_position');
+                CREATE TABLE plain_inbox (LIKE outbox_inbox INCLUDING ALL);
+                """);
+    }
+
+    /**
+     * Measures all kinds and prints a table in Markdown.
+     *
+     * @param arguments directory for files, rounds, milliseconds of one measurement, whether commits reach the
+     *     disk ({@code on} or {@code off}), the application, further options of the server's JVM
+     * @throws Exception if anything fails
+     */
+    public static void main(String[] arguments) throws Exception {
+        Path directory = Files.createDirectories(Path.of(arguments[0]));
+        try (Postgres postgres = Postgres.builder()
+                .dataDirectory(directory.resolve("postgres"))
+                // What would hit one kind and not the other: no checkpoint and no vacuum during the run.
+                .config("checkpoint_timeout", "1h")
+                .config("max_wal_size", "8GB")
+                .config("autovacuum", "off")
+                .config("fsync", arguments[3])
+                .start()) {
+            Database database = Database.of(postgres, "postgres").withOutbox();
+            PayaraMicroBuilder builder = PayaraMicro.builder()
+                    .directory(directory.resolve("payara"))
+                    .jvmArgument("-Xmx1g")
+                    .library(Classpath.jar("org.postgresql.Driver"))
+                    .jdbcResource(JdbcResource.of("jdbc/bench", postgres))
+                    // No broker: the relay is off, but its channel is wired all the same.
+                    .systemProperty("kafka.bootstrap.servers", "localhost:9092")
+                    .systemProperty("outbox.relay", "off")
+                    .deploy(configured(Path.of(arguments[4]), directory, "entity"))
+                    .deploy(configured(Path.of(arguments[4]), directory, "sql"));
+            Arrays.stream(arguments).skip(5).forEach(builder::jvmArgument);
+            try (PayaraMicro server = builder.start()) {
+                server.awaitReady(server.uri().resolve("entity/index.html"), BOOT);
+                server.awaitReady(server.uri().resolve("sql/index.html"), BOOT);
+                new Capture(database, (kind, request) -> Web.get(server.uri().resolve(kind.capture() + "/" + request)))
+                        .printAllKinds(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+            }
+        }
+    }
+
+    /** A copy of the application with its own {@code outbox.capture}, so that one server runs both ways. */
+    private static Path configured(Path war, Path directory, String capture) throws IOException {
+        Path copy = Files.copy(war, directory.resolve(capture + ".war"), StandardCopyOption.REPLACE_EXISTING);
+        try (FileSystem archive = FileSystems.newFileSystem(copy)) {
+            Path config = archive.getPath("WEB-INF/classes/META-INF/microprofile-config.properties");
+            Files.writeString(config, Files.readString(config) + "\noutbox.capture=" + capture + "\n");
+        }
+        return copy;
     }
 
     void measure(Table table, int rounds) throws SQLException {
-        server.database().execute("""
-            CREATE SEQUENCE plain_position AS bigint CACHE 1;
-            CREATE TABLE plain_event (LIKE outbox_event INCLUDING ALL);
-            ALTER TABLE plain_event ALTER position SET DEFAULT nextval('plain_position');
-            """);
-        List<String> order = new ArrayList<>(List.of(BY_HAND, UNORDERED, ORDERED));
+        List<Kind> order = new ArrayList<>(ROWS.keySet());
         // In turn, so that none has the advantage of the one before, whose code is partly the same.
         for (int i = 0; i < WARM_UPS; i++) {
             order.forEach(kind -> perSecond(kind, 4, WARM_UP_MILLIS));
         }
-        for (int round = 0; round < rounds; round++) {
+        run(
+                order,
+                rounds,
+                MILLIS,
+                (connections, rates) -> ROWS.forEach((kind, row) -> {
+                    table.add(row, "transactions/s, connections: " + connections, rates.get(kind));
+                    table.add(row, RATIO, rates.get(kind) / rates.get(Kind.PERSIST));
+                }));
+    }
+
+    private void printAllKinds(int rounds, int millis) throws SQLException {
+        List<Kind> order = new ArrayList<>(List.of(Kind.values()));
+        System.err.println("Warming up ...");
+        // Counts transactions rather than time: on a slow machine, the JIT compiler would still take a core in the
+        // rounds.
+        double transactions = 0;
+        while (transactions < WARM_UP_TRANSACTIONS) {
+            for (Kind kind : order) {
+                transactions += perSecond(kind, 4, 500) / 2;
+            }
+        }
+        Collections.rotate(order, 1);
+        Map<Integer, Samples> samples = new TreeMap<>();
+        run(
+                order,
+                rounds,
+                millis,
+                (connections, rates) -> rates.forEach((kind, rate) ->
+                        samples.computeIfAbsent(connections, c -> new Samples()).add(kind, connections * 1e6 / rate)));
+        System.out.println(
+                "| connections | one transaction | µs per transaction and connection | transactions/s | throughput"
+                        + " vs baseline, median | minimum–maximum |");
+        System.out.println("|---|---|---|---|---|---|");
+        samples.forEach((connections, of) -> of.rows(connections).forEach(System.out::println));
+    }
+
+    /** Reports the kinds' transactions per second for each round and number of connections. Rotates the order. */
+    private void run(List<Kind> order, int rounds, int millis, BiConsumer<Integer, Map<Kind, Double>> results)
+            throws SQLException {
+        for (int round = 1; round <= rounds; round++) {
+            System.err.println("Round " + round + " of " + rounds + " ...");
             for (int connections : CONNECTIONS) {
-                server.database().execute("TRUNCATE plain_event, outbox_event");
-                Map<String, Double> rates = new HashMap<>();
-                order.forEach(kind -> rates.put(kind, perSecond(kind, connections, MILLIS)));
-                rates.forEach((kind, rate) -> {
-                    table.add(kind, "transactions/s, connections: " + connections, rate);
-                    table.add(kind, RATIO, rate / rates.get(BY_HAND));
-                });
+                database.execute("TRUNCATE plain_event, outbox_event, plain_inbox, outbox_inbox");
+                Map<Kind, Double> rates = new EnumMap<>(Kind.class);
+                order.forEach(kind -> rates.put(kind, perSecond(kind, connections, millis)));
+                results.accept(connections, rates);
             }
             Collections.rotate(order, 1);
         }
     }
 
-    private double perSecond(String kind, int connections, int millis) {
-        String[] answer = server.get(
-                        "run?kind=" + KINDS.get(kind) + "&events=1&threads=" + connections + "&millis=" + millis)
-                .split(" ");
+    private double perSecond(Kind kind, int connections, int millis) {
+        String[] answer =
+                application.apply(kind, kind.request(connections, millis)).split(" ");
         return Double.parseDouble(answer[0]) * 1e9 / Double.parseDouble(answer[1]);
     }
 }

@@ -1,16 +1,12 @@
 package org.eeoutbox.bench.compare;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import javax.sql.DataSource;
 import org.eeoutbox.bench.kit.Payloads;
+import org.eeoutbox.lab.OutboxScripts;
 import org.eeoutbox.lab.Postgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -45,12 +41,8 @@ final class Database {
 
     /** Makes the outbox's tables as its users do. */
     Database withOutbox() throws SQLException {
-        for (String script : List.of("v1.sql", "v2.sql", "v3.sql")) {
-            try (InputStream in = Database.class.getResourceAsStream("/META-INF/outbox/ddl/postgresql/" + script)) {
-                execute(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot read " + script, e);
-            }
+        for (String script : OutboxScripts.of("postgresql")) {
+            execute(script);
         }
         return this;
     }

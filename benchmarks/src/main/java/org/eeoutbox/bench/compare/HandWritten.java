@@ -1,36 +1,31 @@
 package org.eeoutbox.bench.compare;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.eeoutbox.bench.BatchedLoop;
 import org.eeoutbox.lab.KafkaBroker;
 
 /**
  * The floor: one thread with JDBC and a KafkaProducer, and nothing that a relay needs when something goes wrong. It
  * either only reads, or locks each shard in turn and deletes what the broker has.
  */
-final class HandWritten implements Contender {
+final class HandWritten implements Contender, BatchedLoop.Sink {
 
     private static final int BATCH = 500;
-    private static final int SHARDS = 8;
-    private static final String READ = "SELECT position, aggregateid, payload FROM outbox_event"
-            + " WHERE channel = 'outbox' AND shard = ? AND position > ? ORDER BY position LIMIT " + BATCH;
 
     private final String name;
     private final boolean deletes;
     private final Database database;
     private final KafkaProducer<String, byte[]> producer;
+    private final List<Future<RecordMetadata>> acks = new ArrayList<>(BATCH);
     private Connection connection;
     private Thread worker;
 
@@ -38,18 +33,7 @@ final class HandWritten implements Contender {
         this.name = name;
         this.deletes = deletes;
         this.database = database;
-        producer = new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        broker.bootstrapServers(),
-                        "acks",
-                        "all",
-                        "linger.ms",
-                        "0",
-                        "batch.size",
-                        "131072"),
-                new StringSerializer(),
-                new ByteArraySerializer());
+        producer = org.eeoutbox.bench.Drain.producer(broker.bootstrapServers());
     }
 
     @Override
@@ -84,8 +68,8 @@ final class HandWritten implements Contender {
     @Override
     public void lay(Work work) throws SQLException {
         database.execute("TRUNCATE outbox_event");
-        database.execute("INSERT INTO outbox_shard (channel, shard) SELECT 'outbox', generate_series(0, " + (SHARDS - 1)
-                + ") ON CONFLICT DO NOTHING");
+        database.execute("INSERT INTO outbox_shard (channel, shard) SELECT 'outbox', generate_series(0, "
+                + (BatchedLoop.SHARDS - 1) + ") ON CONFLICT DO NOTHING");
         database.execute(PayaraOutbox.insert(work));
         database.settle();
     }
@@ -119,60 +103,31 @@ final class HandWritten implements Contender {
     }
 
     private void work() {
-        try (PreparedStatement lock = connection.prepareStatement(
-                        "SELECT set_config('synchronous_commit', 'off', true) FROM outbox_shard"
-                                + " WHERE channel = 'outbox' AND shard = ? FOR UPDATE SKIP LOCKED");
-                PreparedStatement read = connection.prepareStatement(READ);
-                PreparedStatement delete = connection.prepareStatement("DELETE FROM outbox_event"
-                        + " WHERE channel = 'outbox' AND shard = ? AND position = ANY (?)")) {
-            connection.setAutoCommit(false);
-            long[] reached = new long[SHARDS];
+        BatchedLoop.Mode mode = deletes ? BatchedLoop.Mode.LOCK_AND_DELETE : BatchedLoop.Mode.READ;
+        try (BatchedLoop loop = new BatchedLoop(connection, mode, "outbox", "aggregateid, payload", BATCH)) {
             boolean more = true;
             while (more) {
                 more = false;
-                for (int shard = 0; shard < SHARDS; shard++) {
-                    if (deletes) {
-                        lock.setInt(1, shard);
-                        lock.executeQuery().close();
-                    }
-                    read.setInt(1, shard);
-                    read.setLong(2, deletes ? 0 : reached[shard]);
-                    List<Long> sent = send(read);
-                    if (!sent.isEmpty()) {
-                        more = true;
-                        reached[shard] = sent.get(sent.size() - 1);
-                        if (deletes) {
-                            delete.setInt(1, shard);
-                            delete.setArray(2, connection.createArrayOf("bigint", sent.toArray()));
-                            delete.executeUpdate();
-                        }
-                    }
-                    connection.commit();
+                for (int shard = 0; shard < BatchedLoop.SHARDS; shard++) {
+                    more |= loop.publishBatch(shard, this);
                 }
             }
-        } catch (SQLException e) {
+        } catch (Exception e) {
             throw new IllegalStateException(name + " failed", e);
         }
     }
 
-    /** Sends a batch and waits for every answer; tells the positions. */
-    private List<Long> send(PreparedStatement read) throws SQLException {
-        List<Long> positions = new ArrayList<>(BATCH);
-        List<Future<RecordMetadata>> answers = new ArrayList<>(BATCH);
-        try (ResultSet rows = read.executeQuery()) {
-            while (rows.next()) {
-                positions.add(rows.getLong(1));
-                answers.add(producer.send(new ProducerRecord<>(topic(), rows.getString(2), rows.getBytes(3))));
-            }
+    @Override
+    public void send(ResultSet row) throws SQLException {
+        acks.add(producer.send(new ProducerRecord<>(topic(), row.getString(2), row.getBytes(3))));
+    }
+
+    @Override
+    public void flush() throws InterruptedException, ExecutionException {
+        for (Future<RecordMetadata> ack : acks) {
+            ack.get();
         }
-        try {
-            for (Future<RecordMetadata> answer : answers) {
-                answer.get();
-            }
-        } catch (InterruptedException | ExecutionException e) {
-            throw new IllegalStateException("Kafka rejected a record", e);
-        }
-        return positions;
+        acks.clear();
     }
 
     @Override

@@ -3,8 +3,6 @@ package org.eeoutbox.bench.peers;
 import io.debezium.embedded.Connect;
 import io.debezium.engine.ChangeEvent;
 import io.debezium.engine.DebeziumEngine;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.eeoutbox.lab.OutboxScripts;
 import org.eeoutbox.lab.Postgres;
 
 /**
@@ -48,10 +47,8 @@ public final class LogBenchmark {
     }
 
     private void run(int rounds) throws Exception {
-        for (String script : List.of("v1.sql", "v2.sql", "v3.sql")) {
-            try (InputStream in = LogBenchmark.class.getResourceAsStream("/META-INF/outbox/ddl/postgresql/" + script)) {
-                execute(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            }
+        for (String script : OutboxScripts.of("postgresql")) {
+            execute(script);
         }
         Properties debezium = Debezium.settings(server.port(), "postgres", "outbox_event");
         // So that both slots are there before the first events that are measured.

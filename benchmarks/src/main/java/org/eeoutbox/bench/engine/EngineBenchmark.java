@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * How long the engine takes for an event when neither the store nor the channel takes any time. After a build:
  *
  * <pre>
- * cd benchmarks/engine/target &amp;&amp; java -cp "classes:$(&lt;classpath)" org.openjdk.jmh.Main
+ * cd benchmarks/target &amp;&amp; java -cp "classes:$(&lt;classpath)" org.openjdk.jmh.Main
  * </pre>
  */
 @State(Scope.Benchmark)
