@@ -14,7 +14,6 @@
   <description>Checks the quickstart, the published artifacts and the documentation.</description>
 
   <properties>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <quickstart>${project.basedir}/../../examples/quickstart</quickstart>
     <it.default>QuickstartIT</it.default>

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,5 +25,29 @@ class LayoutTest {
                 .isNotEmpty()
                 .allSatisfy(source ->
                         assertThat(source).content().doesNotContain("org.eeoutbox.relay.", "org.eeoutbox.jpa."));
+    }
+
+    /** Otherwise a module cannot be built alone after {@code mvn install}. */
+    @Test
+    void everyModuleThatAnotherNeedsIsInstalled() throws IOException {
+        List<String> poms = poms(GettingStarted.CHECKOUT);
+        List<String> notInstalled = poms.stream()
+                .filter(pom -> pom.contains("<maven.install.skip>true"))
+                .flatMap(pom -> pom.lines().filter(line -> line.startsWith("  <artifactId>")))
+                .toList();
+
+        assertThat(notInstalled)
+                .isNotEmpty()
+                .noneMatch(module -> poms.stream().anyMatch(pom -> pom.contains("    " + module)));
+    }
+
+    private static List<String> poms(Path module) throws IOException {
+        String pom = Files.readString(module.resolve("pom.xml"));
+        List<String> poms = new ArrayList<>(List.of(pom));
+        Matcher child = Pattern.compile("<module>(.*)</module>").matcher(pom);
+        while (child.find()) {
+            poms.addAll(poms(module.resolve(child.group(1))));
+        }
+        return poms;
     }
 }
