@@ -15,8 +15,8 @@
     <feature>persistence-3.1</feature>
     <feature>restfulWS-3.1</feature>
     <feature>servlet-6.0</feature>
-    <!-- Only for @Retry. -->
-    <feature>mpFaultTolerance-4.0</feature>
+    <!-- mpFaultTolerance-4.0, only for @Retry, or all of microProfile-7.1. -->
+    <feature>${outbox.tests.features}</feature>
     <!-- Only for an application that follows the database's log. -->
     <feature>connectors-2.1</feature>
     <feature>mdb-4.0</feature>

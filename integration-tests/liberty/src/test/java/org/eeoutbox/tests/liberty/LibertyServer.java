@@ -21,6 +21,8 @@ public final class LibertyServer implements Server {
     private static final Path HOME = Path.of(System.getProperty("outbox.tests.server"));
     private static final Path USER = HOME.resolveSibling("usr");
 
+    private static final boolean MICROPROFILE_7 = "7".equals(System.getProperty("outbox.tests.microprofile"));
+
     private static final Path SERVER = USER.resolve("servers/outbox");
 
     /** Where server.xml looks for the application that follows the log. */
@@ -85,6 +87,7 @@ public final class LibertyServer implements Server {
         Files.deleteIfExists(LOG_WAR);
         Map<String, String> variables = Map.ofEntries(
                 entry("http", port),
+                entry("features", MICROPROFILE_7 ? "microProfile-7.1" : "mpFaultTolerance-4.0"),
                 entry("adapter", Lab.adapter().toString()),
                 entry("postgresql", Classpath.jar("org.postgresql.Driver").toString()),
                 entry("h2", Classpath.jar("org.h2.Driver").toString()),

@@ -1,0 +1,53 @@
+package org.eeoutbox.tests.liberty.watch;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.ApplicationPath;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Application;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxMessage;
+
+/** Appends events, and consumes them in calls of a known duration, the first of which fails. */
+@ApplicationScoped
+@Path("events")
+public class Measured {
+
+    static final int CALL_MILLIS = 30;
+
+    @ApplicationPath("api")
+    public static class Api extends Application {}
+
+    private final AtomicBoolean first = new AtomicBoolean(true);
+
+    @Inject
+    Outbox outbox;
+
+    @GET
+    @Path("{id}")
+    @Transactional
+    public String append(@PathParam("id") String id) {
+        outbox.append(OutboxMessage.about("measure", id)
+                .type("measured")
+                .channel("measured")
+                .json("{}")
+                .build());
+        return "appended";
+    }
+
+    @Incoming("measured")
+    @Idempotent("measured")
+    public void consume(@ConsumedEvent(type = "measured") String event) throws InterruptedException {
+        Thread.sleep(CALL_MILLIS);
+        if (first.getAndSet(false)) {
+            throw new IllegalStateException("The first call fails");
+        }
+    }
+}
