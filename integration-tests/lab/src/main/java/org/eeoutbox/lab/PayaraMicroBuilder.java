@@ -17,7 +17,7 @@ public final class PayaraMicroBuilder {
     private Path directory;
     private int port;
     private Path jar = PayaraMicroJar.path();
-    private Path jdk = Jdks.current();
+    private Path jdk = PayaraMicroJar.jdk();
 
     PayaraMicroBuilder() {}
 

@@ -10,10 +10,12 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
-/** The jar of Payara Micro, as Maven put it on the class path. */
+/** The jar of Payara Micro, as Maven put it on the class path, or version 7 with {@code -Doutbox.tests.payara=7}. */
 public final class PayaraMicroJar {
 
     private static final String MAIN_CLASS = "fish.payara.micro.PayaraMicro";
+
+    private static final boolean VERSION_7 = "7".equals(System.getProperty("outbox.tests.payara"));
 
     private PayaraMicroJar() {}
 
@@ -24,7 +26,20 @@ public final class PayaraMicroJar {
      * @throws IllegalStateException if it is not on the class path
      */
     public static Path path() {
-        return Classpath.jar(MAIN_CLASS);
+        try {
+            return VERSION_7 ? Distribution.PAYARA_MICRO_7.file() : Classpath.jar(MAIN_CLASS);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot download Payara Micro 7", e);
+        }
+    }
+
+    /** The home of a JDK that can run the jar. */
+    public static Path jdk() {
+        try {
+            return VERSION_7 ? Jdks.atLeast(21) : Jdks.current();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static String mainClass() {
