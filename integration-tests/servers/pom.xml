@@ -11,11 +11,12 @@
   <artifactId>outbox-tests-servers</artifactId>
   <packaging>war</packaging>
   <name>EE Outbox on more servers</name>
-  <description>Tests on Payara Micro 7, Payara Server and GlassFish.</description>
+  <description>Tests on Payara Micro 7, Payara Server and GlassFish, and of examples/enterprise on four servers.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <it.smoke>EarIT</it.smoke>
   </properties>
 
   <dependencies>
@@ -37,6 +38,46 @@
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-lab</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- EarIT builds examples/enterprise against these, so they must be built first. -->
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-starter-ear</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-jms</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-console</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -62,9 +103,19 @@
         <configuration>
           <systemPropertyVariables>
             <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
+            <outbox.tests.version>${project.version}</outbox.tests.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>smoke</id>
+      <properties>
+        <groups>wildfly &amp; smoke</groups>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,7 @@
 package org.eeoutbox.spi;
 
+import org.eeoutbox.internal.HostLoaders;
+
 /** Where an extension finds what the application brings: its configuration, its descriptors, its classes. */
 public final class ApplicationLoader {
 
@@ -7,14 +9,15 @@ public final class ApplicationLoader {
 
     /**
      * The thread's context class loader, if it is one of the application that has the outbox. It need not be: while an
-     * EAR starts, WildFly's is that of the EAR, which does not see into the WAR.
+     * EAR starts, WildFly's is that of the EAR, which does not see into the WAR. For an outbox in an EAR's lib
+     * directory, it is always the loader of the EJB module that hosts the outbox.
      *
      * @param ours a class of the outbox
      * @return the context class loader if it sees this class, and else the loader of the class
      */
     public static ClassLoader of(Class<?> ours) {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
-        return seenFrom(context, ours) == ours ? context : ours.getClassLoader();
+        return HostLoaders.of(ours).orElseGet(() -> seenFrom(context, ours) == ours ? context : ours.getClassLoader());
     }
 
     /**

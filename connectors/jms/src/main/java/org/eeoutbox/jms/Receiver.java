@@ -49,6 +49,8 @@ final class Receiver implements Subscription {
     }
 
     void start() {
+        // Not with the first message: GlassFish drops a managed thread that starts while it records the deployment.
+        delivery.execute(() -> {});
         thread = ServerThreads.factory().newThread(this::run);
         thread.start();
     }

@@ -3,16 +3,10 @@ package org.eeoutbox.relay.ejb;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
 import jakarta.ejb.Timeout;
 import jakarta.ejb.Timer;
 import jakarta.ejb.TimerConfig;
 import jakarta.ejb.TimerService;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.inject.Any;
@@ -25,6 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.ModuleStart;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
@@ -44,13 +39,9 @@ import org.eeoutbox.spi.RelayMode;
 /**
  * Starts the relay with the application, lets it look at the tables from time to time, and stops it. Its transactions
  * are its own, also in the life-cycle methods, where a container would otherwise begin one around the relay's
- * connections. Not for use by applications; public because the container asks for it.
+ * connections. The singleton EJB is a subclass in the module that hosts the outbox. Not for use by applications.
  */
-@Singleton
-@Startup
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
-public class RelayTimer {
+public abstract class RelayTimer {
 
     private static final String HEARTBEAT = "outbox-heartbeat";
     private static final String RETENTION = "outbox-retention";
@@ -101,11 +92,12 @@ public class RelayTimer {
     private Duration stopGrace = Duration.ofSeconds(10);
 
     /** For the container. */
-    public RelayTimer() {}
+    protected RelayTimer() {}
 
     /** Timers come last: on WildFly they outlive a bean that could not start, and each time make another one. */
     @PostConstruct
     void start() {
+        beans.select(ModuleStart.class).forEach(ModuleStart::prepare);
         try {
             delivery = channels.consumers().engine(beans, new ManagedThreads(threads, contexts));
             delivery.ifPresent(engine -> channels.consumers().subscribe(engine, beans));

@@ -1,16 +1,13 @@
 package org.eeoutbox.jpa.capture;
 
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
-import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.UUID;
@@ -23,6 +20,7 @@ import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.MessagingKeys;
@@ -39,11 +37,8 @@ public class Capture implements Outbox {
     /** Weld's, which all servers have. */
     private static final String DEFERRED = "org.jboss.weld.module.jta.DeferredEventNotification";
 
-    @Resource
-    private TransactionSynchronizationRegistry registry;
-
-    @PersistenceContext(name = "outbox/em")
-    private EntityManager em;
+    @Inject
+    private HostModule host;
 
     @Inject
     private Event<CapturedEvents> captured;
@@ -66,10 +61,8 @@ public class Capture implements Outbox {
     @Inject
     private FiredTypes fired;
 
-    @Inject
-    @Any
-    private Instance<Object> beans;
-
+    private TransactionSynchronizationRegistry registry;
+    private EntityManager em;
     private TraceContext trace;
     private HeaderProviders headerProviders;
 
@@ -78,6 +71,9 @@ public class Capture implements Outbox {
 
     @PostConstruct
     void choose() {
+        registry = host.registry();
+        em = host.entityManager();
+        Instance<Object> beans = host.beans();
         trace = TraceContext.find(beans);
         headerProviders =
                 new HeaderProviders(beans.select(HeaderProvider.class).stream().toList());

@@ -17,10 +17,13 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.HostLoaders;
 import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.ModuleStart;
 import org.eeoutbox.internal.Parking;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.StoreBeans;
 import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
@@ -49,7 +52,9 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static Protection protection(Instance<PayloadSerializer> serializers, Instance<PayloadProtector> protectors) {
+    static Protection protection(HostModule host) {
+        Instance<PayloadSerializer> serializers = host.defaultBeans(PayloadSerializer.class);
+        Instance<PayloadProtector> protectors = host.defaultBeans(PayloadProtector.class);
         Config config = ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class));
         return new Protection(
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
@@ -107,14 +112,41 @@ public class CaptureBeans {
     void serve(
             @Observes @Priority(1) @Initialized(ApplicationScoped.class) Object start,
             OutboxExtension extension,
+            HostModule host,
             Capture capture) {
         extension.serve(capture);
-        ifAvailable(() -> capture.checkUnit(extension.persistenceUnit()));
+        if (HostLoaders.of(CaptureBeans.class).isEmpty()) {
+            checkUnit(extension, host, capture);
+        }
+    }
+
+    /**
+     * Payara ties an EntityManager to the unit of the module that uses it first, which in an EAR may have none. For an
+     * outbox in an EJB jar this also replaces the startup observers, which run outside that module.
+     */
+    @Produces
+    static ModuleStart firstUse(OutboxExtension extension, HostModule host, Capture capture) {
+        return () -> {
+            checkUnit(extension, host, capture);
+            if (HostLoaders.of(CaptureBeans.class).isPresent()) {
+                ifAvailable(capture::prepareEntity);
+            }
+        };
+    }
+
+    private static void checkUnit(OutboxExtension extension, HostModule host, Capture capture) {
+        ifAvailable(() -> {
+            // Open Liberty only logs a failed injection, and CDI would wrap what Capture's creation throws.
+            host.entityManager();
+            capture.checkUnit(extension.persistenceUnit());
+        });
     }
 
     /** Right after the check of the tables. If the database is unavailable, the first event does this. */
     void prepareEntity(@Observes @Priority(ObserverMethod.DEFAULT_PRIORITY + 1) Startup startup, Capture capture) {
-        ifAvailable(capture::prepareEntity);
+        if (HostLoaders.of(CaptureBeans.class).isEmpty()) {
+            ifAvailable(capture::prepareEntity);
+        }
     }
 
     private static void ifAvailable(Runnable useOfUnit) {

@@ -13,6 +13,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.GenerationSettings;
+import org.eeoutbox.jpa.wiring.ModuleExtension;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -53,7 +54,8 @@ record PersistenceUnit(String name, String dataSource, boolean generatesTables) 
                                             .map(unit -> unit.getAttribute("name"))
                                             .toList() + ".")
                     + " Write <mapping-file>" + MAPPING_FILE
-                    + "</mapping-file> into exactly one <persistence-unit> of META-INF/persistence.xml.");
+                    + "</mapping-file> into exactly one <persistence-unit> of META-INF/persistence.xml. "
+                    + ModuleExtension.EAR_SETUP);
         }
         return checked(units.get(0));
     }

@@ -1,14 +1,13 @@
 package org.eeoutbox.jpa.inbox;
 
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import org.eeoutbox.internal.Log;
+import org.eeoutbox.jpa.wiring.HostModule;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +18,9 @@ public class ThreadTransaction {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    @Resource
-    private TransactionSynchronizationRegistry registry;
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    private HostModule host;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
@@ -32,19 +32,19 @@ public class ThreadTransaction {
     protected ThreadTransaction() {}
 
     boolean exists() {
-        return registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
+        return host.registry().getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
     }
 
     /** Does nothing if the transaction can no longer commit. */
     void onCommit(Runnable action) {
-        if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-            registry.registerInterposedSynchronization(new TransactionalInbox.Commit(action));
+        if (host.registry().getTransactionStatus() == Status.STATUS_ACTIVE) {
+            host.registry().registerInterposedSynchronization(new TransactionalInbox.Commit(action));
         }
     }
 
     void markForRollback() {
-        if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-            registry.setRollbackOnly();
+        if (host.registry().getTransactionStatus() == Status.STATUS_ACTIVE) {
+            host.registry().setRollbackOnly();
         }
     }
 

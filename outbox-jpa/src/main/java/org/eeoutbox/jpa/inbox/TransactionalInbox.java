@@ -1,10 +1,9 @@
 package org.eeoutbox.jpa.inbox;
 
-import jakarta.annotation.Resource;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -19,6 +18,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 
@@ -26,11 +26,8 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 @ApplicationScoped
 public class TransactionalInbox implements Inbox {
 
-    @Resource
-    private TransactionSynchronizationRegistry registry;
-
-    @PersistenceContext(name = "outbox/em")
-    private EntityManager em;
+    @Inject
+    private HostModule host;
 
     @Inject
     private OwnTransaction ownTransaction;
@@ -44,8 +41,17 @@ public class TransactionalInbox implements Inbox {
     @Inject
     private Deliveries deliveries;
 
+    private TransactionSynchronizationRegistry registry;
+    private EntityManager em;
+
     /** For CDI. */
     protected TransactionalInbox() {}
+
+    @PostConstruct
+    void findResources() {
+        registry = host.registry();
+        em = host.entityManager();
+    }
 
     /** Does nothing; the container makes the bean for the call. */
     void prepare() {}

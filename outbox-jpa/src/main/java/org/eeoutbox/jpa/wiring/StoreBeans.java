@@ -1,11 +1,13 @@
 package org.eeoutbox.jpa.wiring;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,7 +19,9 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.HostLoaders;
 import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.ModuleStart;
 import org.eeoutbox.internal.RelayStatus;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
@@ -45,6 +49,12 @@ import org.jspecify.annotations.NullMarked;
 public class StoreBeans {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
+
+    @Produces
+    @Singleton
+    static HostModule host(ModuleExtension extension, BeanManager manager, @Any Instance<Object> beans) {
+        return extension.host(manager, beans);
+    }
 
     @Produces
     @Singleton
@@ -84,9 +94,10 @@ public class StoreBeans {
     static Registration registration(
             StoreSettings config,
             Schema schema,
-            @Any Instance<PublishedArchive> archives,
+            HostModule host,
             Instance<InboxCounts> inboxes,
             Instance<RelayStatus> relay) {
+        Instance<PublishedArchive> archives = host.beans().select(PublishedArchive.class);
         Application application = new Application(
                 ApplicationName.of(config, inboxes),
                 config.channels(),
@@ -139,14 +150,30 @@ public class StoreBeans {
         }
     }
 
+    /** Triggers the check, whose parameters already need the data source. */
+    record TableCheck() {}
+
+    void startInWar(@Observes Startup startup, Event<TableCheck> check) {
+        if (HostLoaders.of(StoreBeans.class).isEmpty()) {
+            check.fire(new TableCheck());
+        }
+    }
+
+    /** An EAR's startup observers run outside its modules, where a data source in {@code java:app} is unknown. */
+    @Produces
+    static ModuleStart startInEjbJar(Event<TableCheck> check) {
+        return () -> HostLoaders.of(StoreBeans.class).ifPresent(host -> check.fire(new TableCheck()));
+    }
+
     /** Tables that do not fit fail the start. An unavailable database is checked again at the first event. */
     void start(
-            @Observes Startup startup,
+            @Observes TableCheck check,
             StoreSettings config,
             Schema schema,
             Registration registration,
             Instance<ExternalReader> reader,
-            @Any Instance<PublishedArchive> archives) {
+            HostModule host) {
+        Instance<PublishedArchive> archives = host.beans().select(PublishedArchive.class);
         if (config.retention().published().isZero() && !archives.isUnsatisfied()) {
             throw new OutboxConfigurationException("There is a bean of type " + PublishedArchive.class.getName()
                     + ", and 'outbox.retention' is PT0S, so it would never receive an event. Set a"

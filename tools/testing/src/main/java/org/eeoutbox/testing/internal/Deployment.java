@@ -41,6 +41,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
         "org.jboss.weld",
         "com.arjuna",
         "org.eeoutbox.testing",
+        "org.eeoutbox.generated",
         "org.eeoutbox.ra",
         "org.eeoutbox.relay.delivery",
         "org.eeoutbox.relay.ejb",

@@ -1,0 +1,203 @@
+package org.eeoutbox.tests.enterprise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** What the example does on every server. Refused layouts come last, since they leave some servers damaged. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class EarContract extends EarFixture {
+    static final String NAME = "enterprise.ear";
+    static final String[] CHANGES = {"placed", "paid", "shipped", "reminded"};
+    static final int REFUSALS = Order.DEFAULT + 1;
+
+    final Enterprise example;
+
+    EarContract(Enterprise example, Launcher launcher) {
+        super(launcher);
+        this.example = example;
+    }
+
+    @Test
+    @Tag("smoke")
+    void eventsOfEveryModuleTakeEffectOnceAcrossARedeployment() throws Exception {
+        Archive ear = example.local("outbox.attempts.max=1000\noutbox.attempts.max-delay=1s\n");
+        int from = server.log().length();
+        deploy(NAME, ear);
+        assertEachChangeIsJournaledOnce("first");
+        assertThat(Pattern.compile("OUTBOX-200")
+                        .matcher(server.log().substring(from))
+                        .results())
+                .as("relays")
+                .hasSize(1);
+
+        sql("ALTER TABLE journalentry ADD CONSTRAINT closed CHECK (purchase <> 'held')");
+        fireFromEveryModule("held");
+        awaitRows("SELECT id FROM outbox_waiting WHERE aggregate_id = 'held'", CHANGES.length);
+        undeploy();
+        sql("ALTER TABLE journalentry DROP CONSTRAINT closed");
+        assertThat(journal("held")).isEmpty();
+        deploy(NAME, ear);
+
+        assertEachChangeIsJournaledOnce("second");
+        assertThat(journal("first")).containsExactlyInAnyOrder(CHANGES);
+        assertThat(journal("held")).containsExactlyInAnyOrder(CHANGES);
+    }
+
+    @Test
+    void consoleHealthAndMetricsShowTheRelay() throws Exception {
+        deploy(NAME, example.local(""));
+        assertEachChangeIsJournaledOnce("watched");
+
+        assertThat(getAsOperator("office/outbox-console/")).contains("orders");
+        assertThat(getAsOperator("office/outbox-console/consumers")).contains("journal");
+        for (URI health : server.health().stream().toList()) {
+            await().atMost(EarServer.TIMEOUT)
+                    .untilAsserted(() -> assertThat(get(health))
+                            .contains("outbox-relay", "outbox-tables", "outbox-channels")
+                            .doesNotContain("DOWN"));
+        }
+        for (URI metrics : server.metrics().stream().toList()) {
+            await().atMost(EarServer.TIMEOUT)
+                    .untilAsserted(() -> assertThat(get(metrics))
+                            .containsPattern("outbox_\\w*published\\w*\\{[^}]*channel=\"orders\"[^}]*} 4"));
+        }
+    }
+
+    @Test
+    void eventsTravelThroughTheServersJms() throws Exception {
+        deploy(NAME, example.withJms("""
+                mp.messaging.outgoing.orders.connector=outbox-jms
+                mp.messaging.outgoing.orders.destination=jms/orders
+                mp.messaging.incoming.orders-loopback.connector=outbox-jms
+                mp.messaging.incoming.orders-loopback.destination=jms/orders
+                """));
+
+        assertEachChangeIsJournaledOnce("jms");
+    }
+
+    @Test
+    void eventsReachKafka() throws Exception {
+        try (OrdersTopic topic = new OrdersTopic()) {
+            deploy(NAME, example.withKafka(topic.settings() + "mp.messaging.incoming.orders-loopback.enabled=false"));
+
+            fireFromEveryModule("kafka");
+
+            assertThat(topic.awaitChanges(CHANGES)).containsExactlyInAnyOrder(CHANGES);
+            awaitSettled();
+            undeploy();
+        }
+    }
+
+    /** The outbox is in lib, from where the servers show it neither the EJB jar's beans nor a WAR's. */
+    @Test
+    void startupBeansProvidersAndFurtherConsumersWork() throws Exception {
+        Archive ear = example.local("")
+                .module(
+                        Enterprise.CORE,
+                        core -> List.of(Opened.class, Opening.class, Auditor.class, Stamps.class)
+                                .forEach(type -> core.withClass("", type)))
+                .module("office.war", war -> war.withClass("WEB-INF/classes/", Dashboard.class));
+
+        deploy(NAME, ear);
+
+        awaitRows("SELECT id FROM journalentry WHERE purchase = 'opening'", 2);
+        awaitSettled();
+        assertThat(journal("opening")).containsExactlyInAnyOrder("auditor", "dashboard");
+        assertThat(sql("SELECT headers FROM outbox_published WHERE aggregate_id = 'opening'"))
+                .singleElement()
+                .asString()
+                .contains("stamped");
+    }
+
+    @Test
+    @Order(REFUSALS)
+    void aStarterForWarsInLibIsRefused() throws Exception {
+        assertRefused(
+                ".ear",
+                example.withWarStarterInLib(example.local("")),
+                unlessTheServerObjects("would store events that nothing publishes.*outbox-starter-ear"));
+    }
+
+    @Test
+    @Order(REFUSALS)
+    void theUnitInTheEjbJarAndTheOutboxInAWarAreRefused() throws Exception {
+        Archive ear = example.withOutboxIn(example.local(""), "shop.war");
+
+        assertRefused(".ear", ear, unitOutOfReach());
+        assertRefused(
+                ".ear",
+                ear.module(Enterprise.CORE, Enterprise::removeMappingFile),
+                unlessTheServerObjects("No persistence unit of the application includes.*outbox-starter-ear"));
+    }
+
+    @Test
+    @Order(REFUSALS)
+    void anEjbJarThatWasBuiltWithoutTheProcessorIsRefused() throws Exception {
+        assertRefused(
+                ".ear",
+                Enterprise.withoutGeneratedClasses(example.local("")),
+                "No EJB jar hosts the outbox.*-proc:full");
+    }
+
+    @Test
+    @Order(REFUSALS)
+    void aSecondCopyOfTheRelayIsRefused() throws Exception {
+        assertRefused(
+                ".ear",
+                example.local("").with("lib/second-relay.jar", example.jar("outbox-ejb-relay")),
+                "has outbox-ejb-relay twice.*exclude");
+    }
+
+    @Test
+    @Order(REFUSALS)
+    void aProviderThatTheOutboxCannotSeeIsRefused() throws Exception {
+        assertRefused(
+                ".ear",
+                example.local("").module("shop.war", war -> war.withClass("WEB-INF/classes/", Stamps.class)),
+                "The HeaderProvider of .*Stamps would be ignored.*Move it");
+    }
+
+    /** The message for a layout in which a WAR sees the reference {@code outbox/em}, but no unit. */
+    String unlessTheServerObjects(String ours) {
+        return ours;
+    }
+
+    /** The message for a unit in the EJB jar that names the mapping file in a WAR. */
+    abstract String unitOutOfReach();
+
+    void assertEachChangeIsJournaledOnce(String order) throws Exception {
+        fireFromEveryModule(order);
+        awaitRows("SELECT DISTINCT description FROM journalentry WHERE purchase = '" + order + "'", CHANGES.length);
+        awaitSettled();
+        assertThat(journal(order)).containsExactlyInAnyOrder(CHANGES);
+        assertThat(journal("unknown")).isEmpty();
+    }
+
+    /** The EJB and each WAR also fire in a transaction that rolls back. The timer follows by itself. */
+    void fireFromEveryModule(String order) throws Exception {
+        assertThat(post("shop/api/orders/" + order)).isEqualTo(204);
+        assertThat(post("shop/api/orders/" + order + "/pay")).isEqualTo(204);
+        assertThat(post("office/api/orders/" + order + "/ship")).isEqualTo(204);
+        assertThat(post("shop/api/orders/" + order)).isEqualTo(500);
+        assertThat(post("shop/api/orders/unknown/pay")).isEqualTo(500);
+        assertThat(post("office/api/orders/unknown/ship")).isEqualTo(500);
+    }
+
+    void awaitSettled() {
+        awaitRows("SELECT id FROM outbox_event UNION ALL SELECT id FROM outbox_waiting", 0);
+    }
+
+    List<String> journal(String order) throws SQLException {
+        return sql("SELECT description FROM journalentry WHERE purchase = '" + order + "'");
+    }
+}

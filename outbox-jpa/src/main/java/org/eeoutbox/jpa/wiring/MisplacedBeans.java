@@ -1,0 +1,86 @@
+package org.eeoutbox.jpa.wiring;
+
+import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.spi.FailureClassifier;
+import org.eeoutbox.spi.HeaderProvider;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadProtector;
+import org.eeoutbox.spi.PayloadSerializer;
+import org.eeoutbox.spi.PublishedArchive;
+import org.eeoutbox.spi.Upcaster;
+import org.jspecify.annotations.NullMarked;
+
+/** Recognises beans that cannot work in the module of an EAR where they are. */
+@NullMarked
+final class MisplacedBeans {
+    /** The outbox looks these up, and would silently do without one that it cannot see. */
+    private static final List<Class<?>> PLUG_INS = List.of(
+            FailureClassifier.class,
+            HeaderProvider.class,
+            PayloadDeserializer.class,
+            PayloadProtector.class,
+            PayloadSerializer.class,
+            PublishedArchive.class,
+            Upcaster.class);
+
+    private static final Pattern WILDFLY_EJB_JAR = Pattern.compile("deployment\\..+\\.ear\\..+\\.jar");
+    private static final String INCOMING = "org.eclipse.microprofile.reactive.messaging.Incoming";
+
+    private MisplacedBeans() {}
+
+    /** To be called once all types are discovered. */
+    static Optional<String> problem(Bean<?> bean) {
+        return HostLoaders.of(MisplacedBeans.class)
+                .map(host -> hiddenPlugIn(bean, host))
+                .orElseGet(() -> consumerOutsideTheWar(bean.getBeanClass()));
+    }
+
+    private static Optional<String> hiddenPlugIn(Bean<?> bean, ClassLoader host) {
+        return PLUG_INS.stream()
+                .filter(type -> bean.getTypes().contains(type) && !isVisible(bean.getBeanClass(), host))
+                .map(type -> "The " + type.getSimpleName() + " of "
+                        + bean.getBeanClass().getName() + " would be ignored, because the EJB jar that hosts the"
+                        + " outbox cannot see it. Move it into that jar.")
+                .findFirst();
+    }
+
+    /** WildFly would fail later, with WELD-001334 for a bean of its Reactive Messaging. */
+    private static Optional<String> consumerOutsideTheWar(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        if (loader == null
+                || !WILDFLY_EJB_JAR.matcher(String.valueOf(loader.getName())).matches()
+                || isVisible(MisplacedBeans.class, loader)) {
+            return Optional.empty();
+        }
+        return Arrays.stream(type.getMethods())
+                .filter(MisplacedBeans::isConsumer)
+                .map(method -> "The consumer " + type.getName() + "." + method.getName() + " is in an EJB jar and the"
+                        + " outbox in a WAR, which WildFly cannot connect. Move the consumer into the WAR, or the outbox"
+                        + " out of it. " + ModuleExtension.EAR_SETUP)
+                .findFirst();
+    }
+
+    private static boolean isConsumer(Method method) {
+        return Arrays.stream(method.getAnnotations())
+                        .anyMatch(each -> each.annotationType().getName().equals(INCOMING))
+                && (method.isAnnotationPresent(Idempotent.class)
+                        || Arrays.stream(method.getParameterTypes())
+                                .anyMatch(type -> type.isAnnotationPresent(Outboxed.class)));
+    }
+
+    private static boolean isVisible(Class<?> type, ClassLoader loader) {
+        try {
+            return Class.forName(type.getName(), false, loader) == type;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
+    }
+}

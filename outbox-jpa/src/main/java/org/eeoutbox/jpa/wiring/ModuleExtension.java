@@ -1,0 +1,93 @@
+package org.eeoutbox.jpa.wiring;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the module that hosts the outbox, and fails a deployment whose layout cannot work. A container service; not for
+ * use by applications.
+ */
+@NullMarked
+public class ModuleExtension implements Extension {
+    /** The fix for every EAR whose persistence unit is in an EJB jar. */
+    public static final String EAR_SETUP = "In an EAR, let the EJB jar that holds the persistence unit depend on"
+            + " org.eeoutbox:outbox-starter-ear, and remove the other starters from all modules.";
+
+    private final Map<Class<?>, Bean<?>> resources = new ConcurrentHashMap<>();
+    private final Set<String> misplaced = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable Bean<?> moduleBeans;
+
+    /** For the container. */
+    public ModuleExtension() {}
+
+    /** Other extensions read the configuration only after all types are discovered. */
+    void findHost(@Observes ProcessAnnotatedType<? extends ModuleBeans> event) {
+        Class<?> type = event.getAnnotatedType().getJavaClass();
+        if (type != ModuleBeans.class) {
+            HostLoaders.register(ModuleExtension.class, type);
+        }
+    }
+
+    void collect(@Observes ProcessBean<?> event) {
+        Bean<?> bean = event.getBean();
+        if (bean.getTypes().contains(ModuleResources.class)) {
+            resources.put(bean.getBeanClass(), bean);
+        } else if (bean.getTypes().contains(ModuleBeans.class)) {
+            moduleBeans = bean;
+        }
+        MisplacedBeans.problem(bean).ifPresent(misplaced::add);
+    }
+
+    void check(@Observes AfterBeanDiscovery discovery) {
+        hostProblem()
+                .or(() -> misplaced.stream().sorted().findFirst())
+                .or(() -> WarConfiguration.problem(ApplicationLoader.of(ModuleExtension.class)))
+                .ifPresent(problem -> discovery.addDefinitionError(new OutboxConfigurationException(problem)));
+    }
+
+    private Optional<String> hostProblem() {
+        if (resources.isEmpty()) {
+            return Optional.of("No EJB jar hosts the outbox. The annotation processor of outbox-starter-ear adds the"
+                    + " package org.eeoutbox.generated to the EJB jar whose persistence.xml has"
+                    + " <mapping-file>META-INF/outbox-orm.xml</mapping-file>. Let that jar depend on the starter, and"
+                    + " rebuild it. On JDK 23 or later, compile with -proc:full; with annotationProcessorPaths, list the"
+                    + " starter there too. If Maven does not build the jar, or the unit is in the EAR's lib, pass"
+                    + " -Aoutbox.unit=<name of the unit>. The jar's beans.xml must not turn bean discovery off.");
+        }
+        return resources.size() > 1
+                ? Optional.of(
+                        "The application has outbox-jpa twice, with and without the classifier 'ear'. " + EAR_SETUP)
+                : Optional.empty();
+    }
+
+    /** In a WAR, the outbox's own beans see all that the application's do. */
+    HostModule host(BeanManager manager, Instance<Object> own) {
+        Bean<?> beans = moduleBeans;
+        return new HostModule(
+                () -> reference(manager, resources.values().iterator().next(), ModuleResources.class),
+                beans == null
+                        ? own
+                        : reference(manager, beans, ModuleBeans.class).beans());
+    }
+
+    private static <T> T reference(BeanManager manager, Bean<?> bean, Class<T> type) {
+        return type.cast(requireNonNull(manager.getReference(bean, type, manager.createCreationalContext(bean))));
+    }
+}
