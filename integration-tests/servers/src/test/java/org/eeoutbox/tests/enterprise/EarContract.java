@@ -42,7 +42,7 @@ abstract class EarContract extends EarFixture {
 
         sql("ALTER TABLE journalentry ADD CONSTRAINT closed CHECK (purchase <> 'held')");
         fireFromEveryModule("held");
-        awaitRows("SELECT id FROM outbox_waiting WHERE aggregate_id = 'held'", CHANGES.length);
+        awaitRows("SELECT id FROM outbox_waiting WHERE aggregateid = 'held'", CHANGES.length);
         undeploy();
         sql("ALTER TABLE journalentry DROP CONSTRAINT closed");
         assertThat(journal("held")).isEmpty();
@@ -113,7 +113,7 @@ abstract class EarContract extends EarFixture {
         awaitRows("SELECT id FROM journalentry WHERE purchase = 'opening'", 2);
         awaitSettled();
         assertThat(journal("opening")).containsExactlyInAnyOrder("auditor", "dashboard");
-        assertThat(sql("SELECT headers FROM outbox_published WHERE aggregate_id = 'opening'"))
+        assertThat(sql("SELECT headers FROM outbox_published WHERE aggregateid = 'opening'"))
                 .singleElement()
                 .asString()
                 .contains("stamped");

@@ -100,7 +100,7 @@ class EarIT {
         void aWarIsRefusedUnlessItsRelayIsOff() throws Exception {
             deploy("storing.war", war("outbox.relay=off"));
             assertThat(post("storing/open")).isEqualTo(200);
-            assertThat(sql("SELECT aggregate_id FROM outbox_event")).containsExactly("opening");
+            assertThat(sql("SELECT aggregateid FROM outbox_event")).containsExactly("opening");
             undeploy();
 
             assertRefused(".war", war(""), "would store events that nothing publishes.*enterpriseBeansLite-4.0");
@@ -145,7 +145,7 @@ class EarIT {
 
             assertThat(post("shop/api/orders/ejb-first")).isEqualTo(204);
 
-            awaitRows("SELECT id FROM war_event WHERE aggregate_id = 'ejb-first'", 2);
+            awaitRows("SELECT id FROM war_event WHERE aggregateid = 'ejb-first'", 2);
         }
     }
 
