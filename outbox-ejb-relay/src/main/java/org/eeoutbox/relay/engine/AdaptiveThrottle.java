@@ -75,8 +75,7 @@ public final class AdaptiveThrottle {
         if (drain == null) {
             return Integer.MAX_VALUE;
         }
-        long credit = Math.max(0, Math.min(now - drain.spentUntil, CREDIT_NANOS));
-        return (int) (drain.limit * (SLICE_NANOS + credit) / 1e9);
+        return (int) (drain.limit * (SLICE_NANOS + drain.throttle.credit(now)) / 1e9);
     }
 
     /** A claim has taken events from a backlog and left more. Returns the earliest time for its shard's next claim. */
@@ -113,8 +112,8 @@ public final class AdaptiveThrottle {
     /** The state of one throttled drain, guarded by the throttle. */
     private final class Drain {
 
+        private final Throttle throttle = new Throttle(CREDIT_NANOS);
         private double limit;
-        private long spentUntil;
         private long nextClaimAt;
         private long claimed;
         private double achieved;
@@ -132,15 +131,13 @@ public final class AdaptiveThrottle {
         private double clusterFloor;
 
         Drain(long now) {
-            spentUntil = now;
-            nextClaimAt = now;
             limit = floor();
+            nextClaimAt = throttle.spend(0, limit, now);
         }
 
         long spend(int events, long now) {
             claimed += events;
-            spentUntil = now + Math.max(spentUntil - now, -CREDIT_NANOS) + (long) (events * 1e9 / limit);
-            nextClaimAt = now + Math.max(0, spentUntil - now);
+            nextClaimAt = throttle.spend(events, limit, now);
             return nextClaimAt;
         }
 
@@ -152,8 +149,8 @@ public final class AdaptiveThrottle {
                 baseline = null;
                 settling = true;
             }
-            if (next < limit && spentUntil - now < 0) {
-                spentUntil = now;
+            if (next < limit) {
+                throttle.dropCredit(now);
             }
             limit = Math.max(next, floor());
         }

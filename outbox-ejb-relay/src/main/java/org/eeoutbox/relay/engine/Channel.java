@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** What the workers of one channel share. Safe for use by several threads. */
 final class Channel {
 
+    /** Small claims at a steady pace disturb others less than large ones with long pauses. */
+    private static final int CLAIMS_PER_SECOND = 10;
+
     private final String name;
     private final Destination destination;
     private final ShardQueue queue = new ShardQueue();
@@ -17,14 +20,15 @@ final class Channel {
     private final AtomicInteger troubles = new AtomicInteger();
     private final Suspects suspects = new Suspects();
     private final Set<Batch> detached = new CopyOnWriteArraySet<>();
-    private final Throttle throttle;
+    private final Throttle throttle = new Throttle(0);
+    private final int maxRate;
     private volatile boolean certain;
     private long troubleUntil;
 
     Channel(String name, Destination destination, int maxRate, Backoff backoff, Listeners listeners) {
         this.name = name;
         this.destination = destination;
-        this.throttle = new Throttle(maxRate, queue);
+        this.maxRate = maxRate;
         this.backoff = backoff;
         this.listeners = listeners;
     }
@@ -50,8 +54,18 @@ final class Channel {
         return suspects;
     }
 
-    Throttle throttle() {
-        return throttle;
+    /** The most events of one claim at the configured rate. */
+    int maxRows() {
+        return maxRate == 0 ? Integer.MAX_VALUE : maxRate / CLAIMS_PER_SECOND;
+    }
+
+    /** Pauses the queue for as long as these events take at the configured rate, if there is one. */
+    void spend(int events, long now) {
+        if (maxRate > 0 && events > 0) {
+            synchronized (throttle) {
+                queue.pause(throttle.spend(events, maxRate, now));
+            }
+        }
     }
 
     /**

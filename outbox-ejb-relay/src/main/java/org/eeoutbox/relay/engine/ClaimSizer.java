@@ -60,7 +60,7 @@ final class ClaimSizer {
     /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
     Limits limits(Shard shard, ClaimTransaction transaction) {
         int adaptiveRows = Math.max(Shard.BURST - shard.streak, adaptive.claimSize(now()));
-        int allowed = Math.min(channel.throttle().mostRows(), adaptiveRows);
+        int allowed = Math.min(Math.max(MIN_ROWS, channel.maxRows()), adaptiveRows);
         int rows = Math.min(Math.min(room(), config.batchSize()), allowed);
         long bytes = config.batchBytes() - ledger.bytes();
         if (isProbing()) {
@@ -79,7 +79,7 @@ final class ClaimSizer {
 
     /** Charges a claim to the throttles. */
     void claimed(Shard shard, int sendable, boolean more) {
-        channel.throttle().spend(sendable, now());
+        channel.spend(sendable, now());
         shard.streak = more ? Math.min(Shard.BURST, shard.streak + sendable) : 0;
         shard.throttled = shard.streak == Shard.BURST && sendable > 0;
         if (shard.throttled) {
