@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.eeoutbox.spi.Utf8;
 
 /**
@@ -33,13 +32,6 @@ public final class OutboxMessage {
     /** The most characters that the names and values of all headers may have together. */
     public static final int MAX_HEADERS = 65_536;
 
-    /** What every database can store, whatever its time zone. */
-    private static final Instant EARLIEST = Instant.EPOCH;
-
-    private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
-
-    private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
-
     private final String aggregateType;
     private final String aggregateId;
     private final String type;
@@ -52,37 +44,20 @@ public final class OutboxMessage {
     private final Instant availableAt;
 
     private OutboxMessage(Builder builder) {
-        this.aggregateType = text("aggregate type", builder.aggregateType, MAX_AGGREGATE_TYPE);
-        this.aggregateId = text("aggregate id", builder.aggregateId, MAX_AGGREGATE_ID);
-        this.type = text("event type", builder.type, MAX_TYPE);
+        this.aggregateType = MessageChecks.text("aggregate type", builder.aggregateType, MAX_AGGREGATE_TYPE);
+        this.aggregateId = MessageChecks.text("aggregate id", builder.aggregateId, MAX_AGGREGATE_ID);
+        this.type = MessageChecks.text("event type", builder.type, MAX_TYPE);
         this.version = builder.version;
-        if (version < 1) {
-            throw new OutboxMessageException(
-                    "The schema version of event type '" + type + "' is " + version + "; it must be 1 or more.");
-        }
+        MessageChecks.version(type, version);
         this.ordered = builder.ordered;
-        this.channel = builder.channel == null ? null : text("channel", builder.channel, MAX_CHANNEL);
-        this.contentType = text("content type", builder.contentType, MAX_CONTENT_TYPE);
+        this.channel = builder.channel == null ? null : MessageChecks.text("channel", builder.channel, MAX_CHANNEL);
+        this.contentType = MessageChecks.text("content type", builder.contentType, MAX_CONTENT_TYPE);
         this.payload = builder.payload;
         this.headers = Collections.unmodifiableMap(new TreeMap<>(builder.headers));
         this.availableAt = builder.availableAt;
-        if (availableAt != null && ordered) {
-            throw new OutboxMessageException("The event of type '" + type + "' is delayed until " + availableAt
-                    + " and ordered, so later events of its aggregate would wait for it. Call unordered().");
-        }
-        int length = 0;
-        for (Map.Entry<String, String> header : headers.entrySet()) {
-            length += header.getKey().length() + header.getValue().length();
-        }
-        if (length > MAX_HEADERS) {
-            throw new OutboxMessageException("The headers of the event of type '" + type + "' have " + length
-                    + " characters in total; the limit is " + MAX_HEADERS
-                    + ". Put the content into the payload.");
-        }
-        if (availableAt != null && (availableAt.isBefore(EARLIEST) || availableAt.isAfter(LATEST))) {
-            throw new OutboxMessageException("The event of type '" + type + "' is delayed until " + availableAt
-                    + ", which not every database can store. Give a time from " + EARLIEST + " to " + LATEST
-                    + ", or none to publish it immediately.");
+        MessageChecks.headers(type, headers);
+        if (availableAt != null) {
+            MessageChecks.delay(type, availableAt, ordered);
         }
     }
 
@@ -254,26 +229,6 @@ public final class OutboxMessage {
                 + payloadSize() + " bytes]";
     }
 
-    private static String text(String what, String value, int limit) {
-        if (value == null || value.isBlank()) {
-            throw new OutboxMessageException("The " + what + " of an outbox event is "
-                    + (value == null ? "null" : "blank") + "; give it 1 to " + limit + " characters.");
-        }
-        if (value.length() > limit) {
-            throw new OutboxMessageException("The " + what + " of an outbox event has " + value.length()
-                    + " characters; the limit is " + limit + ".");
-        }
-        if (value.indexOf('\0') >= 0) {
-            throw new OutboxMessageException(
-                    "The " + what + " of an outbox event contains the character U+0000, which databases cannot store.");
-        }
-        if (!Utf8.canEncode(value)) {
-            throw new OutboxMessageException(
-                    "The " + what + " of an outbox event contains an unpaired surrogate, which UTF-8 cannot encode.");
-        }
-        return value;
-    }
-
     /** Collects the parts of an {@link OutboxMessage}. Not safe for use by several threads. */
     public static final class Builder {
 
@@ -397,17 +352,7 @@ public final class OutboxMessage {
          * @throws OutboxMessageException if the name or the value is not acceptable
          */
         public Builder header(String name, String value) {
-            if (!HEADER_NAME.matcher(requireNonNull(name, "name")).matches()
-                    || name.startsWith("ce_")
-                    || name.equalsIgnoreCase("content-type")) {
-                throw new OutboxMessageException("'" + name
-                        + "' is not a valid header name: use up to 100 letters, digits, '.', '_' or '-'. The prefix"
-                        + " 'ce_' is reserved, and 'content-type' comes from the payload.");
-            }
-            if (value == null || !Utf8.canEncode(value)) {
-                throw new OutboxMessageException("The header '" + name + "' of an outbox event has "
-                        + (value == null ? "no value." : "a value with an unpaired surrogate."));
-            }
+            MessageChecks.header(requireNonNull(name, "name"), value);
             headers.put(name, value);
             return this;
         }
