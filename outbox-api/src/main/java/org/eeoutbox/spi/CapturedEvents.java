@@ -27,6 +27,15 @@ public interface CapturedEvents {
     List<Captured> events();
 
     /**
+     * Counts the events without listing them.
+     *
+     * @return the size of {@link #events()}
+     */
+    default int count() {
+        return events().size();
+    }
+
+    /**
      * How long the commit has taken, for the relay's throttle.
      *
      * @return the time since the transaction began to complete; empty before that, or if it is not measured

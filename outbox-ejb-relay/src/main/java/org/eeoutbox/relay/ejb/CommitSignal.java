@@ -29,9 +29,7 @@ class CommitSignal {
     void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) CapturedEvents captured) {
         AdaptiveThrottle adapting = throttle;
         if (adapting != null) {
-            captured.commitTime()
-                    .ifPresent(time ->
-                            adapting.committed(time.toNanos(), captured.events().size()));
+            captured.commitTime().ifPresent(time -> adapting.committed(time.toNanos(), captured.count()));
         }
         Relay connected = relay;
         if (connected != null) {

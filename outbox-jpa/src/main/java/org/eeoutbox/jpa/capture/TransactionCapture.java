@@ -176,6 +176,11 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     }
 
     @Override
+    public int count() {
+        return events.size();
+    }
+
+    @Override
     public Optional<Duration> commitTime() {
         return commitStart.isEmpty()
                 ? Optional.empty()
