@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.capture;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -12,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.eeoutbox.OutboxCaptureException;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.CallerSql;
@@ -132,11 +132,8 @@ final class EventWriter {
         List<Object> parameters = new ArrayList<>();
         String separator = "(";
         for (PendingEvent event : events) {
-            Long sequence = sequences.get(event);
-            text.append(separator).append(row(event, parameters)).append(sequence == null ? ", NULL" : ", ?");
-            if (sequence != null) {
-                parameters.add(sequence);
-            }
+            text.append(separator).append(row(event, parameters)).append(", ");
+            text.append(bind("?", sequences.get(event), parameters));
             event.message().availableAt().ifPresent(time -> {
                 text.append(", " + dialect.instantParameter() + ", '" + Waiting.DELAYED + "'");
                 parameters.add(time.toString());
@@ -155,38 +152,31 @@ final class EventWriter {
         return new Counter(aggregate.channel(), aggregate.type(), aggregate.id(), count);
     }
 
-    /** A null is written into the text: providers do not know the type of a null parameter and guess wrong. */
+    /** The values of {@link EventColumns#CAPTURED} but the sequence. */
     private String row(PendingEvent event, List<Object> parameters) {
-        StringBuilder text = new StringBuilder();
-        Instant occurredAt = event.occurredAt();
-        Object[] values = {
-            event.shard().channel(),
-            event.shard().shard(),
-            event.id().toString(),
-            event.message().aggregateType(),
-            event.message().aggregateId(),
-            event.message().type(),
-            event.message().version(),
-            event.message().contentType(),
-            occurredAt.toString(),
-            Headers.toColumn(event.headers()),
-            event.message().payload().orElse(null)
-        };
-        for (int i = 0; i < values.length; i++) {
-            text.append(i == 0 ? "" : ", ");
-            if (values[i] == null) {
-                text.append("NULL");
-            } else {
-                text.append(
-                        switch (i) {
-                            case 2 -> dialect.uuidParameter();
-                            case 8 -> dialect.instantParameter();
-                            default -> "?";
-                        });
-                parameters.add(values[i]);
-            }
+        OutboxMessage message = event.message();
+        return String.join(
+                ", ",
+                bind("?", event.shard().channel(), parameters),
+                bind("?", event.shard().shard(), parameters),
+                bind(dialect.uuidParameter(), event.id().toString(), parameters),
+                bind("?", message.aggregateType(), parameters),
+                bind("?", message.aggregateId(), parameters),
+                bind("?", message.type(), parameters),
+                bind("?", message.version(), parameters),
+                bind("?", message.contentType(), parameters),
+                bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
+                bind("?", Headers.toColumn(event.headers()), parameters),
+                bind("?", message.payload().orElse(null), parameters));
+    }
+
+    /** A null is written into the text: providers do not know the type of a null parameter and guess wrong. */
+    private static String bind(String placeholder, Object value, List<Object> parameters) {
+        if (value == null) {
+            return "NULL";
         }
-        return text.toString();
+        parameters.add(value);
+        return placeholder;
     }
 
     private static <T> List<List<T>> chunks(List<T> all, ToIntFunction<T> bytes) {

@@ -4,6 +4,7 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
@@ -48,30 +49,18 @@ final class Audit {
         String channel = aggregate == null ? null : aggregate.channel();
         String type = aggregate == null ? null : aggregate.type();
         String id = aggregate == null ? null : aggregate.id();
-        sql.update(
-                INSERT,
-                UuidCreator.getTimeOrderedEpoch(),
-                actor,
-                action,
-                intent.reason(),
-                channel,
-                type,
-                id,
-                eventId,
-                detail);
+        insert(sql, action, intent.reason(), channel, type, id, eventId, detail);
     }
 
     void aboutChannel(Sql sql, String action, Intent intent, String channel, String detail) throws SQLException {
+        insert(sql, action, intent.reason(), channel, null, null, null, detail);
+    }
+
+    /** Takes the columns that follow the actor. */
+    private void insert(Sql sql, Object... columns) throws SQLException {
         sql.update(
                 INSERT,
-                UuidCreator.getTimeOrderedEpoch(),
-                actor,
-                action,
-                intent.reason(),
-                channel,
-                null,
-                null,
-                null,
-                detail);
+                Stream.concat(Stream.of(UuidCreator.getTimeOrderedEpoch(), actor), Stream.of(columns))
+                        .toArray());
     }
 }

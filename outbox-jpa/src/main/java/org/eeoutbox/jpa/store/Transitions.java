@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -294,7 +293,10 @@ public final class Transitions {
 
     /** The columns of a row, with the predecessor that the event was sent with: a replay must name the same one. */
     private static String columns(Row row) {
-        OptionalLong previous = row.event().previousSequence();
-        return row.afterLeftOut() ? ALL.replace("previous_sequence", Long.toString(previous.orElseThrow())) : ALL;
+        if (!row.afterLeftOut()) {
+            return ALL;
+        }
+        String previous = Long.toString(row.event().previousSequence().orElseThrow());
+        return EventColumns.select(column -> column.equals("previous_sequence") ? previous : column);
     }
 }

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.eeoutbox.jpa.dialect.ClaimReader.Source;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.EventColumns;
@@ -17,10 +18,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SmallRows {
 
+    private static final String SMALL_PAYLOAD = "CASE WHEN OCTET_LENGTH(payload) <= ? THEN payload END AS payload";
+
     static final String QUERY = "SELECT "
-            + EventColumns.ALL
-                    .replace("channel, shard, ", "")
-                    .replace("payload", "CASE WHEN OCTET_LENGTH(payload) <= ? THEN payload END AS payload")
+            + EventColumns.NAMES.stream()
+                    .filter(column -> !column.equals("channel") && !column.equals("shard"))
+                    .map(column -> column.equals("payload") ? SMALL_PAYLOAD : column)
+                    .collect(Collectors.joining(", "))
             + ", " + Source.EVENTS.extra() + ", OCTET_LENGTH(payload) AS bytes FROM outbox_event"
             + Source.EVENTS.firstRows();
 
