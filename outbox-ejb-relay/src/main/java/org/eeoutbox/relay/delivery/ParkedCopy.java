@@ -18,6 +18,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.BrokerRecord;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.Sequences;
 import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 import org.eeoutbox.spi.Utf8;
 
@@ -150,9 +151,7 @@ final class ParkedCopy {
     static Envelope restore(OutboxEvent row) {
         long sequence = row.sequence().orElse(1);
         long previous = row.previousSequence().orElse(0);
-        // A counter that starts above a floor, which is a multiple of a million, has no predecessor either.
-        boolean first = previous == 0 && sequence % 1_000_000 == 1;
-        return restore(row.message(), !first && previous < sequence - 1);
+        return restore(row.message(), previous != Sequences.predecessor(sequence) && previous < sequence - 1);
     }
 
     /** The event as it was received, with an operator's repairs. */

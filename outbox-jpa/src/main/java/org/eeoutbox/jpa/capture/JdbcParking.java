@@ -31,20 +31,6 @@ public final class JdbcParking implements Parking {
 
     private static final String AGGREGATE = " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ?";
 
-    /** One statement, so that a row which moves between the tables is seen in one of them. */
-    private static final String HOLDS = "SELECT 1 FROM outbox_blocked" + AGGREGATE + " AND held = TRUE"
-            + " UNION ALL SELECT 1 FROM outbox_schema WHERE version = 1 AND EXISTS (SELECT 1 FROM outbox_event"
-            + AGGREGATE
-            + " AND shard = ? AND sequence IS NOT NULL)";
-
-    private static final String FIRST = Stream.of(
-                    "outbox_event" + AGGREGATE + " AND shard = ?",
-                    "outbox_waiting" + AGGREGATE,
-                    "outbox_quarantine" + AGGREGATE)
-            .map(rows ->
-                    "(SELECT position, headers FROM " + rows + " AND sequence IS NOT NULL ORDER BY position LIMIT 1)")
-            .collect(Collectors.joining(" UNION ALL ", "", " ORDER BY position LIMIT 1"));
-
     private static final String EXISTS =
             "SELECT 1 FROM outbox_event WHERE id = ? UNION ALL SELECT 1 FROM outbox_waiting"
                     + " WHERE id = ? UNION ALL SELECT 1 FROM outbox_quarantine WHERE id = ?";
@@ -63,28 +49,38 @@ public final class JdbcParking implements Parking {
     /** Ordered events that wait are always behind a block, so outbox_waiting need not be read. */
     @Override
     public boolean holds(AggregateKey key) {
-        SqlContext context = schema.context();
-        try (Connection connection = dataSource.getConnection()) {
-            int shard = PendingEvent.shard(key.type(), key.id(), shards);
-            return context.on(connection)
-                    .exists(HOLDS, key.channel(), key.type(), key.id(), key.channel(), key.type(), key.id(), shard);
-        } catch (SQLException e) {
-            throw new OutboxStoreException("Cannot look for parked events" + SqlErrors.describe(e), e);
-        }
+        // One statement, so that a row which moves between the tables is seen in one of them.
+        String query = "SELECT 1 FROM outbox_blocked" + AGGREGATE + " AND held = "
+                + schema.dialect().literal(true)
+                + " UNION ALL SELECT 1 FROM outbox_schema WHERE version = 1 AND EXISTS (SELECT 1 FROM outbox_event"
+                + AGGREGATE + " AND shard = ? AND sequence IS NOT NULL)";
+        int shard = PendingEvent.shard(key.type(), key.id(), shards);
+        return read(sql ->
+                sql.exists(query, key.channel(), key.type(), key.id(), key.channel(), key.type(), key.id(), shard));
     }
 
     @Override
     public Map<String, String> firstHeaders(AggregateKey key) {
-        SqlContext context = schema.context();
+        String first = " ORDER BY position" + schema.dialect().limit(1);
+        String query = Stream.of(
+                        "outbox_event" + AGGREGATE + " AND shard = ?",
+                        "outbox_waiting" + AGGREGATE,
+                        "outbox_quarantine" + AGGREGATE)
+                .map(rows -> "(SELECT position, headers FROM " + rows + " AND sequence IS NOT NULL" + first + ")")
+                .collect(Collectors.joining(" UNION ALL ", "", first));
         List<Object> aggregate = List.of(key.channel(), key.type(), key.id());
         Object[] parameters = Stream.of(
                         aggregate, List.of(PendingEvent.shard(key.type(), key.id(), shards)), aggregate, aggregate)
                 .flatMap(List::stream)
                 .toArray();
+        return read(sql -> sql.first(row -> Headers.fromColumn(row.getString(2)), query, parameters))
+                .orElse(Map.of());
+    }
+
+    private <T> T read(LocalTransaction.Work<T> query) {
+        SqlContext context = schema.context();
         try (Connection connection = dataSource.getConnection()) {
-            return context.on(connection)
-                    .first(row -> Headers.fromColumn(row.getString(2)), FIRST, parameters)
-                    .orElse(Map.of());
+            return query.in(context.on(connection));
         } catch (SQLException e) {
             throw new OutboxStoreException("Cannot look for parked events" + SqlErrors.describe(e), e);
         }

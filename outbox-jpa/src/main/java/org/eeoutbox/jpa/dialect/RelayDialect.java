@@ -38,7 +38,7 @@ public interface RelayDialect {
      * @param row a table and a WHERE clause
      */
     default boolean lock(Sql sql, Duration idleTimeout, String row, Object... parameters) throws SQLException {
-        return sql.exists("SELECT 1 FROM " + row + " FOR UPDATE", parameters);
+        return sql.exists(sql.syntax().selectForUpdate(row), parameters);
     }
 
     /** Applies a claim's settings to a transaction that settles without a claim. */

@@ -51,7 +51,7 @@ public interface RetentionDialect {
 
     /** Takes a mutex without waiting. Where it can, limits the transaction's idle time and its waits for locks. */
     default boolean tryLock(Sql sql, Mutex mutex, Duration idleTimeout, Duration lockTimeout) throws SQLException {
-        return sql.exists("SELECT 1 FROM " + mutex.row() + " FOR UPDATE SKIP LOCKED");
+        return sql.exists(sql.syntax().selectSkipLocked(mutex.row()));
     }
 
     /** Deletes up to {@code limit} rows of outbox_inbox_sequence last seen more than {@code days} days ago. */

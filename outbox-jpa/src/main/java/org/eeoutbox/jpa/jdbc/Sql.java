@@ -98,7 +98,7 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
 
     /** The time by the database's clock. */
     public Instant now() throws SQLException {
-        return first(row -> requireNonNull(instant(row, 1)), "SELECT CURRENT_TIMESTAMP")
+        return first(row -> requireNonNull(instant(row, 1)), syntax.selectValues("CURRENT_TIMESTAMP"))
                 .orElseThrow();
     }
 

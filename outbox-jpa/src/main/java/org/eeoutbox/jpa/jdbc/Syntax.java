@@ -29,6 +29,61 @@ public interface Syntax {
         return " LIMIT " + rows;
     }
 
+    /** Like {@link #limit}, with the number of rows as a parameter. */
+    default String limitParameter() {
+        return " LIMIT ?";
+    }
+
+    /** The literal for a boolean column. */
+    default String literal(boolean value) {
+        return value ? "TRUE" : "FALSE";
+    }
+
+    /** Turns a boolean column or literal into a condition. */
+    default String asCondition(String value) {
+        return value;
+    }
+
+    /** Turns a condition into a value for a select list. */
+    default String asValue(String condition) {
+        return condition;
+    }
+
+    /** An expression for the current date. */
+    default String today() {
+        return "CURRENT_DATE";
+    }
+
+    /** An expression for the size of a binary column in bytes. */
+    default String byteLength(String column) {
+        return "OCTET_LENGTH(" + column + ")";
+    }
+
+    /** An expression for the first characters of a text column. */
+    default String prefix(String column, int characters) {
+        return "SUBSTRING(" + column + " FROM 1 FOR " + characters + ")";
+    }
+
+    /** A query for one row of expressions, without a table. */
+    default String selectValues(String expressions) {
+        return "SELECT " + expressions;
+    }
+
+    /** A query that locks rows, given as a table and a WHERE clause. Waits for other transactions. */
+    default String selectForUpdate(String rows) {
+        return "SELECT 1 FROM " + rows + " FOR UPDATE";
+    }
+
+    /** Like {@link #selectForUpdate}, but omits rows that are locked instead of waiting. */
+    default String selectSkipLocked(String rows) {
+        return selectForUpdate(rows) + " SKIP LOCKED";
+    }
+
+    /** An update up to its WHERE clause, which may refer to the table by an alias. */
+    default String updateAs(String table, String alias, String assignments) {
+        return "UPDATE " + table + " " + alias + " SET " + assignments;
+    }
+
     /** Converts a value, notably an Instant or a UUID, to what the driver binds. */
     default Object parameter(Object value) {
         return value instanceof Instant time ? time.atOffset(ZoneOffset.UTC) : value;

@@ -43,7 +43,8 @@ final class Blocks {
 
     /** The event that blocks an aggregate. Unlike {@link #of}, it does not count the successors. */
     static Optional<UUID> heldAt(Sql sql, AggregateKey aggregate) throws SQLException {
-        String query = "SELECT event_id FROM outbox_blocked" + AGGREGATE + " AND held = TRUE";
+        String query = "SELECT event_id FROM outbox_blocked" + AGGREGATE + " AND held = "
+                + sql.syntax().literal(true);
         return sql.first(
                 row -> sql.syntax().uuid(row, 1), query, aggregate.channel(), aggregate.type(), aggregate.id());
     }

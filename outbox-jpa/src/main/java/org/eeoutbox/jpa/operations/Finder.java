@@ -25,7 +25,7 @@ final class Finder {
         Place place = Place.of(criteria.state());
         return sql.list(
                 found -> place.row(sql, found),
-                place.selectList()
+                place.selectList(sql.syntax())
                         + conditions.where()
                         + Position.order(place)
                         + sql.syntax().limit(limit),
@@ -35,7 +35,8 @@ final class Finder {
     /** Finds an event that is not history, wherever it is. */
     static Optional<Row> live(Sql sql, UUID id) throws SQLException {
         for (Place place : LIVE) {
-            Optional<Row> row = sql.first(found -> place.row(sql, found), place.select() + " WHERE e.id = ?", id);
+            Optional<Row> row =
+                    sql.first(found -> place.row(sql, found), place.select(sql.syntax()) + " WHERE e.id = ?", id);
             if (row.isPresent()) {
                 return row;
             }
@@ -58,8 +59,8 @@ final class Finder {
     private static Optional<Row> published(Sql sql, UUID id) throws SQLException {
         return sql.first(
                 found -> Place.PUBLISHED.row(sql, found),
-                Place.PUBLISHED.select() + " WHERE e.id = ? AND e.published_at >= ?" + " ORDER BY e.published_at DESC"
-                        + sql.syntax().limit(1),
+                Place.PUBLISHED.select(sql.syntax()) + " WHERE e.id = ? AND e.published_at >= ?"
+                        + " ORDER BY e.published_at DESC" + sql.syntax().limit(1),
                 id,
                 earliest(id));
     }

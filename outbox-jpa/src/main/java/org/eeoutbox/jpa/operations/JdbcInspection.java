@@ -50,7 +50,7 @@ record JdbcInspection(Transactions transactions, Audit log) implements OutboxIns
                             requireNonNull(sql.instant(row, 6)),
                             row.getString(7)),
                     "SELECT channel, type, error_kind, COUNT(*), MIN(quarantined_at), MAX(quarantined_at),"
-                            + " MAX(SUBSTRING(error FROM 1 FOR " + EventInfo.Failure.LISTED_ERROR + "))"
+                            + " MAX(" + sql.syntax().prefix("error", EventInfo.Failure.LISTED_ERROR) + ")"
                             + " FROM outbox_quarantine GROUP BY channel, type, error_kind ORDER BY 4 DESC, 1, 2, 3"
                             + sql.syntax().limit(MAX_CAUSES));
         });

@@ -34,9 +34,9 @@ record OverviewQuery(Sql sql, Instant now) {
     private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
     /** An aggregate that is catching up after a block, or is in a slow call, has a row in outbox_blocked but is healthy. */
-    private static final String BLOCKED = "outbox_blocked b WHERE channel = ? AND held AND NOT EXISTS"
+    private static final String UNHEALTHY = " AND NOT EXISTS"
             + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason IN ('" + Waiting.RESUMING
-            + "', '" + Waiting.RUNNING + "')) ORDER BY shard";
+            + "', '" + Waiting.RUNNING + "'))";
 
     private record Registration(
             int shards, boolean external, @Nullable Instant pausedSince) {}
@@ -48,7 +48,7 @@ record OverviewQuery(Sql sql, Instant now) {
         sql.forEach(
                 row -> registered.put(
                         row.getString(1), new Registration(row.getInt(2), row.getBoolean(3), sql.instant(row, 4))),
-                "SELECT channel, " + Publisher.SHARDS + ", " + Publisher.EXTERNAL.condition()
+                "SELECT channel, " + Publisher.SHARDS + ", " + sql.syntax().asValue(Publisher.EXTERNAL.condition())
                         + ", paused_since FROM outbox_channel");
         Set<String> names = new TreeSet<>(registered.keySet());
         for (Place place : Finder.LIVE) {
@@ -66,7 +66,8 @@ record OverviewQuery(Sql sql, Instant now) {
         Count pending = Scans.count(sql, "outbox_event WHERE channel = ? ORDER BY shard, position", channel);
         Count waiting = Scans.count(sql, "outbox_waiting" + byAggregate, channel);
         Count quarantined = Scans.count(sql, "outbox_quarantine" + byAggregate, channel);
-        Count blocked = Scans.count(sql, BLOCKED, channel);
+        String held = "outbox_blocked b WHERE channel = ? AND " + sql.syntax().asCondition("held");
+        Count blocked = Scans.count(sql, held + UNHEALTHY + " ORDER BY shard", channel);
         Optional<EventInfo> oldest = oldest(channel);
         // A node's clock may be ahead of the database's.
         Duration lag = oldest.map(event -> Duration.between(event.occurredAt(), now))
@@ -159,7 +160,8 @@ record OverviewQuery(Sql sql, Instant now) {
     private Optional<Row> headAfter(String channel, int shard) throws SQLException {
         return sql.first(
                 row -> Place.PENDING.row(sql, row),
-                Place.PENDING.select() + " WHERE e.channel = ? AND e.shard > ? ORDER BY e.channel, e.shard, e.position"
+                Place.PENDING.select(sql.syntax())
+                        + " WHERE e.channel = ? AND e.shard > ? ORDER BY e.channel, e.shard, e.position"
                         + sql.syntax().limit(1),
                 channel,
                 shard);

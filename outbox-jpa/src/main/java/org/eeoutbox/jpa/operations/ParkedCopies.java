@@ -84,8 +84,9 @@ record ParkedCopies(Sql sql) {
                         "e.published_at >= ?",
                         uuid(originalId).map(Finder::earliest).orElse(Instant.EPOCH));
             }
-            String query =
-                    place.selectList() + conditions.where() + sql.syntax().limit(OutboxInspection.MAX_PAGE);
+            String query = place.selectList(sql.syntax())
+                    + conditions.where()
+                    + sql.syntax().limit(OutboxInspection.MAX_PAGE);
             sql.list(row -> place.row(sql, row).info(), query, conditions.parameters())
                     .forEach(copy -> found.putIfAbsent(copy.id(), copy));
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
@@ -23,9 +24,6 @@ enum Place {
             ", e.attempts, e.error_kind, %s, e.reason, e.available_at"),
     QUARANTINED(EventState.QUARANTINED, "outbox_quarantine", "quarantined_at", ", e.attempts, e.error_kind, %s"),
     PUBLISHED(EventState.PUBLISHED, "outbox_published", "published_at", "");
-
-    private static final String INFO = "SELECT e.id, e.channel, e.aggregatetype, e.aggregateid, e.type,"
-            + " e.schema_version, e.sequence, OCTET_LENGTH(e.payload), e.occurred_at, e.shard, e.position, e.";
 
     private final EventState state;
     private final String table;
@@ -58,14 +56,19 @@ enum Place {
     }
 
     /** Reads whole rows for {@link #row}. */
-    String select() {
-        return INFO + since + own.formatted("e.error") + " FROM " + table + " e";
+    String select(Syntax syntax) {
+        return select(syntax, "e.error");
     }
 
-    /** As {@link #select}, with so much of each error only: a list of long ones would fill the memory. */
-    String selectList() {
-        String shortened = "SUBSTRING(e.error FROM 1 FOR " + EventInfo.Failure.LISTED_ERROR + ")";
-        return INFO + since + own.formatted(shortened) + " FROM " + table + " e";
+    /** As {@link #select(Syntax)}, with so much of each error only: a list of long ones would fill the memory. */
+    String selectList(Syntax syntax) {
+        return select(syntax, syntax.prefix("e.error", EventInfo.Failure.LISTED_ERROR));
+    }
+
+    private String select(Syntax syntax, String error) {
+        return "SELECT e.id, e.channel, e.aggregatetype, e.aggregateid, e.type, e.schema_version, e.sequence, "
+                + syntax.byteLength("e.payload") + ", e.occurred_at, e.shard, e.position, e." + since
+                + own.formatted(error) + " FROM " + table + " e";
     }
 
     Row row(Sql sql, ResultSet row) throws SQLException {

@@ -98,7 +98,7 @@ final class TimelineQuery {
         conditions.and("e.position >= ?", positions.get(positions.size() - 1));
         return sql.list(
                 row -> place.row(sql, row),
-                place.selectList() + conditions.where() + " ORDER BY e.position DESC, e." + place.since()
+                place.selectList(sql.syntax()) + conditions.where() + " ORDER BY e.position DESC, e." + place.since()
                         + " DESC, e.id DESC" + limit,
                 conditions.parameters());
     }

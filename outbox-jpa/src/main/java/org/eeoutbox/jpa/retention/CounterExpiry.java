@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.SequenceFloor;
@@ -110,18 +111,19 @@ final class CounterExpiry {
     }
 
     private List<Counter> nextPage(Sql sql) throws SQLException {
+        Syntax syntax = sql.syntax();
         Where after = last == null
-                ? Where.of("TRUE")
+                ? Where.of(syntax.asCondition(syntax.literal(true)))
                 : schema.dialect().countersAfter(last.channel(), last.type(), last.id());
         String query = "SELECT " + KEY + ", last_sequence, idle_sequence, idle_since FROM outbox_aggregate"
-                + after.text() + " ORDER BY " + KEY + sql.syntax().limit(PAGE);
+                + after.text() + " ORDER BY " + KEY + syntax.limit(PAGE);
         return sql.list(row -> Counter.of(sql, row), query, after.parameters());
     }
 
     /** Never waits for a counter: a locked one is in use, and waiting could deadlock with the application. */
     private static void markOrDelete(Sql sql, Counter counter) throws SQLException {
         Object[] row = {counter.channel(), counter.type(), counter.id(), counter.sequence()};
-        if (sql.exists("SELECT 1 FROM outbox_aggregate" + UNCHANGED + " FOR UPDATE SKIP LOCKED", row)) {
+        if (sql.exists(sql.syntax().selectSkipLocked("outbox_aggregate" + UNCHANGED), row)) {
             String change = counter.marked()
                     ? "DELETE FROM outbox_aggregate"
                     : "UPDATE outbox_aggregate SET idle_sequence = last_sequence, idle_since = CURRENT_TIMESTAMP";
@@ -134,13 +136,14 @@ final class CounterExpiry {
      * equally unused, so this needs no shard lock.
      */
     private static boolean deleteSkipMarkers(Sql sql) throws SQLException {
-        String query = "SELECT " + KEY + ", sequence FROM outbox_blocked b WHERE held = FALSE"
+        String skipped = "held = " + sql.syntax().literal(false);
+        String query = "SELECT " + KEY + ", sequence FROM outbox_blocked b WHERE " + skipped
                 + noRowIn("outbox_aggregate") + noRowIn("outbox_waiting") + noRowIn("outbox_event")
                 + sql.syntax().limit(PAGE);
         List<Object[]> markers = sql.list(
                 row -> new Object[] {row.getString(1), row.getString(2), row.getString(3), row.getLong(4)}, query);
         for (Object[] marker : markers) {
-            sql.update("DELETE FROM outbox_blocked" + BY_KEY + " AND sequence = ? AND held = FALSE", marker);
+            sql.update("DELETE FROM outbox_blocked" + BY_KEY + " AND sequence = ? AND " + skipped, marker);
         }
         return markers.size() == PAGE;
     }

@@ -23,11 +23,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RuleTable {
 
-    private static final String RULES = "outbox_inbox_sequence WHERE consumer = '' AND seen_on >= CURRENT_DATE";
     private static final String OF_APPLICATION = " WHERE consumer = '' AND source = ?";
     private static final String BY_KEY = OF_APPLICATION + " AND aggregatetype = ? AND aggregateid = ?";
-    private static final String HAS_HISTORY =
-            "SELECT 1 FROM " + RULES + " AND aggregatetype = '" + Kind.HISTORY.key() + "' AND last_sequence > 0";
 
     private static final LocalDate NEVER = LocalDate.of(9999, 1, 1);
     private static final LocalDate WITHDRAWN = LocalDate.of(2000, 1, 1);
@@ -53,19 +50,29 @@ public final class RuleTable {
                         }
                     }
                 },
-                "SELECT source, aggregatetype, aggregateid, last_sequence, sequence_before FROM " + RULES);
+                "SELECT source, aggregatetype, aggregateid, last_sequence, sequence_before FROM " + inForce(sql));
         return rules;
     }
 
     /** Whether any application keeps the history of a channel. */
     public static boolean hasHistory(Sql sql, String channel) throws SQLException {
-        return sql.exists(HAS_HISTORY + " AND aggregateid = ?", channel);
+        return sql.exists(historyRules(sql) + " AND aggregateid = ?", channel);
     }
 
     /** Whether any application keeps the history of a channel that an external reader publishes. */
     static boolean hasExternalHistory(Sql sql) throws SQLException {
-        return sql.exists(HAS_HISTORY + " AND aggregateid IN (SELECT channel FROM outbox_channel WHERE "
+        return sql.exists(historyRules(sql) + " AND aggregateid IN (SELECT channel FROM outbox_channel WHERE "
                 + Publisher.EXTERNAL.condition() + ")");
+    }
+
+    private static String inForce(Sql sql) {
+        return "outbox_inbox_sequence WHERE consumer = '' AND seen_on >= "
+                + sql.syntax().today();
+    }
+
+    private static String historyRules(Sql sql) {
+        return "SELECT 1 FROM " + inForce(sql) + " AND aggregatetype = '" + Kind.HISTORY.key()
+                + "' AND last_sequence > 0";
     }
 
     /** A statement for an operator, which removes an application's rules. */

@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.schema;
 
 import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.internal.Sequences.LOWEST_FLOOR;
+import static org.eeoutbox.internal.Sequences.SECOND;
 
 import java.sql.SQLException;
 import java.time.Instant;
@@ -25,11 +27,6 @@ public enum SequenceFloor {
     /** The schema version that adds the rows. Without them both floors are 0. */
     public static final int SCHEMA_VERSION = 3;
 
-    private static final long SECOND = 1_000_000;
-
-    /** The lowest raised floor, out of reach of counters that started at 1. */
-    private static final long LOWEST = 1_000_000_000 * SECOND;
-
     /** On InnoDB, capture may queue behind an update that is waiting for the row. */
     private static final int TIMEOUT_SECONDS = 5;
 
@@ -40,24 +37,16 @@ public enum SequenceFloor {
     }
 
     /**
-     * The sequence before this one, or 0 for the first above a floor, so that consumers see no gap. An aggregate that
-     * counts on from a floor therefore misses one gap check in a million events.
-     */
-    public static long predecessor(long sequence) {
-        return sequence > LOWEST && sequence % SECOND == 1 ? 0 : sequence - 1;
-    }
-
-    /**
      * Makes new counters start above a sequence. Commit this before deleting the counter that holds it: a transaction
      * with an older snapshot still reads the old floor.
      */
     public static void raiseStart(Sql sql, long sequence) throws SQLException {
-        START.raise(sql, Math.max(LOWEST, (sequence + SECOND - 1) / SECOND * SECOND));
+        START.raise(sql, Math.max(LOWEST_FLOOR, (sequence + SECOND - 1) / SECOND * SECOND));
     }
 
     /** Raises both floors to the database's time, and returns the next sequence of every aggregate. */
     public static long restart(Sql sql) throws SQLException {
-        long floor = Math.max(sql.now().getEpochSecond() * SECOND, Math.max(LOWEST, START.read(sql))) + SECOND;
+        long floor = Math.max(sql.now().getEpochSecond() * SECOND, Math.max(LOWEST_FLOOR, START.read(sql))) + SECOND;
         START.raise(sql, floor);
         RESTART.raise(sql, floor);
         return floor + 1;

@@ -83,7 +83,7 @@ final class BackwardScan {
         String summary =
                 "SELECT COUNT(*), MIN(position), MAX(position), MAX(of_other) FROM (SELECT position, CASE WHEN "
                         + other + " THEN position END AS of_other FROM " + table + " WHERE " + RANGE
-                        + " ORDER BY position DESC LIMIT ?) s";
+                        + " ORDER BY position DESC" + sql.syntax().limitParameter() + ") s";
         Sql.Mapper<Slice> mapper = row -> new Slice(row.getInt(1), row.getLong(2), row.getLong(3), row.getLong(4));
         Slice slice = sql.first(mapper, summary, parameters(end(head), cursor - 1, rows))
                 .orElseThrow();
@@ -128,7 +128,7 @@ final class BackwardScan {
         Map<UUID, Integer> sizes = new HashMap<>();
         select(
                 sql,
-                "id, OCTET_LENGTH(payload)",
+                "id, " + sql.syntax().byteLength("payload"),
                 first,
                 row -> sizes.put(sql.syntax().uuid(row, 1), row.getInt(2)));
         first.removeIf(event -> !sizes.containsKey(event.id()));

@@ -28,27 +28,27 @@ final class BlockedTable {
 
     /** Forgets the skipped events of a channel that no relay is working on. */
     static void clearSkipped(Sql sql, String channel) throws SQLException {
-        sql.update("DELETE FROM outbox_blocked WHERE channel = ? AND held = FALSE", channel);
+        sql.update("DELETE FROM outbox_blocked WHERE channel = ?" + andHeld(sql, false), channel);
     }
 
     /** Since the claim ended, another relay may have blocked the aggregate at an earlier event. */
     boolean isHeldByAnother(Row row) throws SQLException {
         return exists(
                 row.aggregate(),
-                " AND held = TRUE AND event_id <> ?",
+                andHeld(sql, true) + " AND event_id <> ?",
                 row.event().id());
     }
 
     /** If so, this event was published before, and a database crash has undone its settlement. */
     boolean hasSkippedLater(Row row) throws SQLException {
-        return exists(row.aggregate(), " AND held = FALSE AND sequence > ?", sequence(row));
+        return exists(row.aggregate(), andHeld(sql, false) + " AND sequence > ?", sequence(row));
     }
 
     /** Records a failed event as holding its aggregate, or as skipped. A repeated failure changes nothing. */
     void block(Row row, boolean held) throws SQLException {
         BlockedAggregates.Key key = row.aggregate();
         UUID id = row.event().id();
-        if (exists(key, " AND held = " + held + " AND event_id = ?", id)) {
+        if (exists(key, andHeld(sql, held) + " AND event_id = ?", id)) {
             return;
         }
         replace(
@@ -81,7 +81,8 @@ final class BlockedTable {
 
     /** The row stays until the next event has told its consumers which sequence came before. */
     void markSkipped(BlockedAggregates.Key key) throws SQLException {
-        String update = "UPDATE outbox_blocked SET held = FALSE, since = CURRENT_TIMESTAMP" + AGGREGATE;
+        String update = "UPDATE outbox_blocked SET held = " + sql.syntax().literal(false)
+                + ", since = CURRENT_TIMESTAMP" + AGGREGATE;
         change(update, shard.channel(), key.type(), key.id());
     }
 
@@ -95,7 +96,11 @@ final class BlockedTable {
     }
 
     void forgetSkippedBefore(Row row) throws SQLException {
-        delete(row.aggregate(), " AND held = FALSE AND sequence < ?", sequence(row));
+        delete(row.aggregate(), andHeld(sql, false) + " AND sequence < ?", sequence(row));
+    }
+
+    private static String andHeld(Sql sql, boolean held) {
+        return " AND held = " + sql.syntax().literal(held);
     }
 
     private static long sequence(Row row) {

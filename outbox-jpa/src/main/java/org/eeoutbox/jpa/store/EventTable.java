@@ -11,11 +11,11 @@ import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.Sequences;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.jdbc.Where;
-import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -127,7 +127,7 @@ public final class EventTable {
                 ? OptionalLong.of(block.previousSequence())
                 : optionalLong(row, "previous_sequence");
         if (previous.isEmpty() && sequence.isPresent()) {
-            previous = OptionalLong.of(SequenceFloor.predecessor(sequence.getAsLong()));
+            previous = OptionalLong.of(Sequences.predecessor(sequence.getAsLong()));
         }
         Optional<RowFault> fault = Optional.empty();
         OutboxMessage message;

@@ -107,13 +107,14 @@ public final class JdbcBacklog implements Backlog {
     String sql(Syntax dialect, int channels) {
         List<String> parts = new ArrayList<>();
         for (int channel = 0; channel < channels; channel++) {
-            parts.add("SELECT " + channel + " AS c, -1 AS s,"
+            parts.add(dialect.selectValues(channel + " AS c, -1 AS s,"
                     + " (SELECT COUNT(*) FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL) AS a, "
                     + count(dialect, "outbox_waiting", "available_at", "shard, available_at", "") + " AS b, "
-                    + count(dialect, "outbox_blocked", "held", "shard", " WHERE held") + " AS d, "
+                    + count(dialect, "outbox_blocked", "held", "shard", " WHERE " + dialect.asCondition("held"))
+                    + " AS d, "
                     + count(dialect, "outbox_quarantine", "position", "aggregatetype, aggregateid, position", "")
                     + " AS e, "
-                    + "CURRENT_TIMESTAMP AS t");
+                    + "CURRENT_TIMESTAMP AS t"));
             for (int shard = 0; shard < shards; shard++) {
                 String of = " FROM outbox_event WHERE channel = ? AND shard = " + shard;
                 String first = " ORDER BY position";

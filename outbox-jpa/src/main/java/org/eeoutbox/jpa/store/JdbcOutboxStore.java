@@ -177,7 +177,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         claim.readEvents(sql, now, lock, limits);
         if (System.nanoTime() - begin > limits.maxHold().toNanos() / LONG_READ) {
             // This process may have been frozen while the rows arrived, and have lost the lock meanwhile.
-            sql.exists("SELECT 1");
+            sql.exists(sql.syntax().selectValues("1"));
         }
         return Optional.of(claim);
     }

@@ -4,12 +4,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import org.eeoutbox.internal.Sequences;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
-import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.jpa.store.Transitions.Unblocked;
@@ -103,11 +103,12 @@ final class ParkedEvents {
     }
 
     private List<Parked> after(BlockedAggregates.Key key, long position, int rows) throws SQLException {
-        String query = "SELECT id, position, sequence, previous_sequence, OCTET_LENGTH(payload)"
-                + " FROM outbox_waiting WHERE " + PARKED + " AND position > ? ORDER BY position LIMIT ?";
+        String query = "SELECT id, position, sequence, previous_sequence, " + dialect.byteLength("payload")
+                + " FROM outbox_waiting WHERE " + PARKED + " AND position > ? ORDER BY position"
+                + dialect.limitParameter();
         Sql.Mapper<Parked> mapper = row -> {
             long sequence = row.getLong(3);
-            long previous = row.getObject(4) == null ? SequenceFloor.predecessor(sequence) : row.getLong(4);
+            long previous = row.getObject(4) == null ? Sequences.predecessor(sequence) : row.getLong(4);
             return new Parked(dialect.uuid(row, 1), row.getLong(2), sequence, previous, row.getLong(5));
         };
         return sql.list(mapper, query, shard.channel(), key.type(), key.id(), position, rows);

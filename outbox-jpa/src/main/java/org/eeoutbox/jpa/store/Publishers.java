@@ -16,15 +16,11 @@ import org.eeoutbox.jpa.schema.Publisher;
  */
 public final class Publishers {
 
-    /** One at a time decides. Whoever removes what a reader has read locks this row too, for a moment each time. */
-    private static final String ALONE = "SELECT 1 FROM " + Mutex.CHANNELS.row() + " FOR UPDATE";
-
     private static final String TO_RELAYS = "UPDATE outbox_channel SET " + Publisher.SWITCH + " WHERE "
             + Publisher.EXTERNAL.condition() + " AND paused_since IS NOT NULL";
 
     /** A reader that begins now would never see what is left; delayed events are put into the log when they are due. */
-    private static final String TO_READER = "UPDATE outbox_channel c SET " + Publisher.SWITCH + ", paused_since = NULL"
-            + " WHERE " + Publisher.RELAY.condition() + " AND paused_since IS NOT NULL"
+    private static final String DRAINED = " WHERE " + Publisher.RELAY.condition() + " AND paused_since IS NOT NULL"
             + " AND NOT EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = c.channel)"
             + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = c.channel AND w.reason NOT IN ('"
             + Waiting.DELAYED + "', '" + Waiting.REPLAY + "'))"
@@ -34,7 +30,7 @@ public final class Publishers {
 
     /** Makes sure that relays may publish; part of the connection's transaction. */
     static void requireRelays(Sql sql) throws SQLException {
-        sql.exists(ALONE);
+        lock(sql);
         sql.update(TO_RELAYS);
         List<String> read = channels(sql, Publisher.EXTERNAL);
         if (!read.isEmpty()) {
@@ -55,7 +51,7 @@ public final class Publishers {
      * @throws OutboxConfigurationException if relays serve a channel of these tables, or may have left something
      */
     public static boolean requireReader(Sql sql, Collection<String> channels, int shards) throws SQLException {
-        sql.exists(ALONE);
+        lock(sql);
         boolean before = !channels(sql, Publisher.EXTERNAL).isEmpty();
         for (String channel : new TreeSet<>(channels)) {
             if (ShardNumbers.addChannel(sql, channel, shards, before ? Publisher.EXTERNAL : Publisher.RELAY)
@@ -63,7 +59,7 @@ public final class Publishers {
                 sql.update("UPDATE outbox_channel SET paused_since = CURRENT_TIMESTAMP WHERE channel = ?", channel);
             }
         }
-        sql.update(TO_READER);
+        sql.update(sql.syntax().updateAs("outbox_channel", "c", Publisher.SWITCH + ", paused_since = NULL") + DRAINED);
         List<String> served = channels(sql, Publisher.RELAY);
         if (!served.isEmpty()) {
             throw new OutboxConfigurationException("The built-in relay owns the channels " + served
@@ -78,6 +74,11 @@ public final class Publishers {
             ShardNumbers.addShards(sql, channel, shards);
         }
         return before;
+    }
+
+    /** One at a time decides. Whoever removes what a reader has read locks this row too, for a moment each time. */
+    private static void lock(Sql sql) throws SQLException {
+        sql.exists(sql.syntax().selectForUpdate(Mutex.CHANNELS.row()));
     }
 
     private static List<String> channels(Sql sql, Publisher publisher) throws SQLException {
