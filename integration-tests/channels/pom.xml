@@ -222,6 +222,8 @@
     <profile>
       <id>smoke</id>
       <properties>
+        <!-- A shorter run for smallrye-kafka; the default tier runs the login tests on outbox-kafka. -->
+        <excludedGroups>slow, login</excludedGroups>
         <kafka.old.phase>none</kafka.old.phase>
       </properties>
     </profile>

@@ -40,6 +40,7 @@ import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,7 @@ class KafkaChannelIT extends BrokerContract {
     }
 
     @Test
+    @Tag("login")
     void eventsWaitUntilTheBrokerLetsTheApplicationIn() throws Exception {
         requireLogin();
         start("login", Secrets.class);
@@ -151,6 +153,7 @@ class KafkaChannelIT extends BrokerContract {
 
     /** The client then logs in, and yet sends nothing. */
     @Test
+    @Tag("login")
     void eventsLeaveAlsoIfTheBrokerLetsTheApplicationInBeforeTheFirstOnesAreRefused() throws Exception {
         requireLogin();
         more.put("sasl.jaas.config", LOGIN + " username=\"late\" password=\"secret\";");
