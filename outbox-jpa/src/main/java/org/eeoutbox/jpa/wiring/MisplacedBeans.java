@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.PayloadDeserializer;
@@ -41,6 +42,20 @@ final class MisplacedBeans {
         return HostLoaders.of(MisplacedBeans.class)
                 .map(host -> hiddenPlugIn(bean, host))
                 .orElseGet(() -> consumerOutsideTheWar(bean.getBeanClass()));
+    }
+
+    /** Checks the module of a bean or component, if an EJB jar hosts the outbox. */
+    static Optional<String> problemOfModule(Class<?> member) {
+        ClassLoader module = member.getClassLoader();
+        return HostLoaders.of(MisplacedBeans.class).flatMap(host -> {
+            if (ApplicationLoader.isOfAnother(Outboxed.class, module)) {
+                return Optional.of(
+                        "The module of " + member.getName() + " has its own copy of outbox-api, so the outbox"
+                                + " would not recognise its events and consumers. In that WAR, give the EJB jar and outbox-api the"
+                                + " scope 'provided', and exclude outbox-api from other dependencies.");
+            }
+            return isVisible(Outboxed.class, module) ? WarConfiguration.problem(module, host) : Optional.empty();
+        });
     }
 
     private static Optional<String> hiddenPlugIn(Bean<?> bean, ClassLoader host) {

@@ -10,6 +10,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,7 @@ public class ModuleExtension implements Extension {
 
     private final Map<Class<?>, Bean<?>> resources = new ConcurrentHashMap<>();
     private final Set<String> misplaced = ConcurrentHashMap.newKeySet();
+    private final Set<ClassLoader> checkedModules = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Bean<?> moduleBeans;
 
     /** For the container. */
@@ -55,7 +57,17 @@ public class ModuleExtension implements Extension {
         MisplacedBeans.problem(bean).ifPresent(misplaced::add);
     }
 
+    /** A WAR may have servlets and resources, but no bean. */
+    void checkModule(@Observes ProcessInjectionTarget<?> event) {
+        Class<?> member = event.getAnnotatedType().getJavaClass();
+        ClassLoader module = member.getClassLoader();
+        if (module != null && checkedModules.add(module)) {
+            MisplacedBeans.problemOfModule(member).ifPresent(misplaced::add);
+        }
+    }
+
     void check(@Observes AfterBeanDiscovery discovery) {
+        checkedModules.clear();
         hostProblem()
                 .or(() -> misplaced.stream().sorted().findFirst())
                 .or(() -> WarConfiguration.problem(ApplicationLoader.of(ModuleExtension.class)))
@@ -73,7 +85,8 @@ public class ModuleExtension implements Extension {
         }
         return resources.size() > 1
                 ? Optional.of(
-                        "The application has outbox-jpa twice, with and without the classifier 'ear'. " + EAR_SETUP)
+                        "Several modules host the outbox, or the application has outbox-jpa twice, with and without the classifier 'ear'. "
+                                + EAR_SETUP)
                 : Optional.empty();
     }
 

@@ -167,6 +167,17 @@ abstract class EarContract extends EarFixture {
                 "The HeaderProvider of .*Stamps would be ignored.*Move it");
     }
 
+    @Test
+    @Order(REFUSALS)
+    void settingsInAWarAreRefused() throws Exception {
+        String settings = "mp.messaging.outgoing.orders.connector=outbox-jms";
+        assertRefused(
+                ".ear",
+                example.withJms("")
+                        .module("shop.war", war -> war.with("WEB-INF/classes/" + Enterprise.CONFIG, settings)),
+                "'mp.messaging.outgoing.orders.connector' in .*Move .* EJB jar");
+    }
+
     /** The message for a layout in which a WAR sees the reference {@code outbox/em}, but no unit. */
     String unlessTheServerObjects(String ours) {
         return ours;

@@ -25,6 +25,27 @@ class EarIT {
         enterprise = Enterprise.build(directory);
     }
 
+    @Test
+    @Tag("kit")
+    void theTestKitRunsTheEjbJar() throws IOException {
+        assertThat(enterprise.runTest("""
+                        import org.eeoutbox.testing.junit.*;
+
+                        @OutboxTest
+                        class OrdersTest {
+                            @jakarta.inject.Inject enterprise.core.Orders orders;
+
+                            @org.junit.jupiter.api.Test
+                            void anOrderIsPublished(TestOutbox outbox) {
+                                orders.place("1");
+                                outbox.relay();
+                                org.assertj.core.api.Assertions.assertThat(outbox.published(enterprise.core.OrderEvent.class))
+                                        .hasSize(1);
+                            }
+                        }
+                        """)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
     @Nested
     @Tag("wildfly")
     class OnWildFly extends EarContract {
@@ -35,6 +56,17 @@ class EarIT {
         @Override
         String unitOutOfReach() {
             return "Unable to resolve explicitly named mapping-file : META-INF/outbox-orm.xml";
+        }
+
+        /** WildFly prefers a WAR's own classes, so its annotations would be others than the outbox's. */
+        @Test
+        @Order(REFUSALS)
+        void aSecondCopyOfTheApiInAWarIsRefused() throws Exception {
+            byte[] api = example.jar("outbox-api");
+            assertRefused(
+                    ".ear",
+                    example.local("").module("shop.war", war -> war.with("WEB-INF/lib/outbox-api.jar", api)),
+                    "enterprise.shop.* has its own copy of outbox-api.*provided");
         }
 
         @Test

@@ -82,6 +82,18 @@ record Enterprise(Path ear, Path repository) {
         Files.copy(from, to);
     }
 
+    /** Adds the test kit and a class {@code OrdersTest} to the EJB jar's project, and returns Surefire's report. */
+    String runTest(String source) throws IOException {
+        Path core = ear.resolve("../../../core").normalize();
+        String kit = "<dependency><groupId>org.eeoutbox</groupId><artifactId>outbox-testing</artifactId><version>"
+                + VERSION + "</version><scope>test</scope></dependency>";
+        Path pom = core.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replaceFirst("</dependencies>", kit + "$0"));
+        Files.writeString(Files.createDirectories(core.resolve("src/test/java")).resolve("OrdersTest.java"), source);
+        new Maven(repository).run(core, "test");
+        return Files.readString(core.resolve("target/surefire-reports/OrdersTest.txt"));
+    }
+
     /** As it is without the Maven profiles. */
     Archive local(String settings) throws IOException {
         return configured(settings).without(KAFKA).without(JMS);

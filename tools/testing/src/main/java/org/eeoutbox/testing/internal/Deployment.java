@@ -41,7 +41,6 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
         "org.jboss.weld",
         "com.arjuna",
         "org.eeoutbox.testing",
-        "org.eeoutbox.generated",
         "org.eeoutbox.ra",
         "org.eeoutbox.relay.delivery",
         "org.eeoutbox.relay.ejb",
@@ -85,6 +84,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
         try (ScanResult scan = new ClassGraph()
                 .overrideClasspath(archives)
                 .rejectPackages(NOT_DEPLOYED)
+                .rejectClasses(generatedForServers())
                 .enableAnnotationInfo()
                 .ignoreClassVisibility()
                 .scan()) {
@@ -119,6 +119,15 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Of what outbox-starter-ear generates, a test needs only the EntityManager, and only without the WAR variant's. */
+    private static String[] generatedForServers() {
+        boolean forWars = load("org.eeoutbox.jpa.wiring.WarResources").isPresent();
+        return Stream.of("OutboxRelay", "OutboxBeans", "OutboxResources")
+                .filter(name -> forWars || !name.equals("OutboxResources"))
+                .map("org.eeoutbox.generated."::concat)
+                .toArray(String[]::new);
     }
 
     private static boolean isSame(File one, File other) {
