@@ -214,11 +214,15 @@ public final class Relay {
 
     /**
      * Tells what stands in the database's log. That has a commit before other sessions see its rows, by the time that a
-     * standby takes, if one is waited for: so the relay looks now and a moment later. Otherwise as {@link #wake}.
+     * standby takes, if one is waited for: so the relay looks now and a moment later. If the store could not be opened yet, it does that first, on the caller's
+     * thread: the log shows that the tables are there. Otherwise as {@link #wake}.
      *
      * @param shards where events were committed
      */
     public void wakeByLog(Set<ShardId> shards) {
+        if (!open) {
+            heartbeat();
+        }
         long later = clock.getAsLong() + VISIBLE_NANOS;
         ring(shards, (queue, shard) -> queue.ringTwice(shard, later));
     }

@@ -75,6 +75,18 @@ class RelayStoreTest extends RelayFixture {
         relay.stop(Duration.ofSeconds(30));
     }
 
+    /** A startup bean may be creating the tables in its own transaction while the relay starts. */
+    @Test
+    void theLogOpensAStoreThatCouldNotBeOpenedAtTheStart() {
+        store.append(SHARD, "a");
+        fail("open", 1);
+        Relay relay = started(Broker.confirming(), CONFIG);
+
+        relay.wakeByLog(Set.of(SHARD));
+
+        eventually().until(store::isEmpty);
+    }
+
     @Test
     void aDatabaseThatIsAwayAtTheStartIsOpenedByAHeartbeat() {
         store.append(SHARD, "a");
