@@ -2,9 +2,11 @@ package org.eeoutbox.jpa.schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxConfigurationException;
@@ -39,6 +41,8 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     /** Later versions are needed only by the features that {@link #require} them. */
     private static final int REQUIRED = 2;
 
+    private static final Duration CREATOR_TIMEOUT = Duration.ofSeconds(3);
+
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
     private static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
             + " the roles, the SQL from 'outboxctl schema print --roles'.";
@@ -61,6 +65,9 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         }
         int version = new Scripts(dialect, names).installed(connection);
         if (!dialect.exists(connection, names, "outbox_schema") && !missing(1).equals(VERSIONS.get(0))) {
+            if (create && awaitOtherCreator()) {
+                return check(true, alternatives);
+            }
             return incomplete(1)
                     .map(problem ->
                             problem + " If the existing tables belong to something else, set outbox.table.prefix.");
@@ -73,6 +80,28 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         return incomplete.isPresent() || version >= REQUIRED
                 ? incomplete
                 : Optional.of(outdated(version, alternatives));
+    }
+
+    /**
+     * Another node or WAR may be running the scripts. Waits until it has finished, or has stopped making progress.
+     *
+     * @return whether the first script is complete
+     */
+    private boolean awaitOtherCreator() throws SQLException {
+        Scripts scripts = new Scripts(dialect, names);
+        int progress = Integer.MIN_VALUE;
+        long changedAt = 0;
+        while (scripts.installed(connection) < VERSION) {
+            int now = scripts.installed(connection) - missing(1).size();
+            if (now > progress) {
+                progress = now;
+                changedAt = System.nanoTime();
+            } else if (System.nanoTime() - changedAt > CREATOR_TIMEOUT.toNanos()) {
+                break;
+            }
+            LockSupport.parkNanos(CREATOR_TIMEOUT.dividedBy(50).toNanos());
+        }
+        return scripts.installed(connection) > 0;
     }
 
     /** How to reach the latest version, which {@link #check} does not insist on; empty if it is installed. */
