@@ -76,7 +76,7 @@ public final class Publishers {
         return before;
     }
 
-    /** One at a time decides. Whoever removes what a reader has read locks this row too, for a moment each time. */
+    /** Serializes changes of the publisher. The removal of rows that a reader has read also takes this lock, briefly. */
     private static void lock(Sql sql) throws SQLException {
         sql.exists(sql.syntax().selectForUpdate(Mutex.CHANNELS.row()));
     }
