@@ -31,4 +31,11 @@
     </preConditions>
     <sqlFile path="${outbox.ddl}/v3.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
+
+  <changeSet id="outbox-4" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 4</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v4.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
 </databaseChangeLog>

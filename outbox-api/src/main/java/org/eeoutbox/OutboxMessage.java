@@ -42,6 +42,7 @@ public final class OutboxMessage {
     private final byte[] payload;
     private final Map<String, String> headers;
     private final Instant availableAt;
+    private final boolean cancellable;
 
     private OutboxMessage(Builder builder) {
         this.aggregateType = MessageChecks.text("aggregate type", builder.aggregateType, MAX_AGGREGATE_TYPE);
@@ -55,9 +56,13 @@ public final class OutboxMessage {
         this.payload = builder.payload;
         this.headers = Collections.unmodifiableMap(new TreeMap<>(builder.headers));
         this.availableAt = builder.availableAt;
+        this.cancellable = builder.cancellable;
         MessageChecks.headers(type, headers);
         if (availableAt != null) {
             MessageChecks.delay(type, availableAt, ordered);
+        } else if (cancellable) {
+            throw new OutboxMessageException("The event of type '" + type + "' is cancellable, but has no time until"
+                    + " which it can be cancelled. Call availableAt().");
         }
     }
 
@@ -183,6 +188,7 @@ public final class OutboxMessage {
         copy.channel = channel;
         copy.payload = payload;
         copy.availableAt = availableAt;
+        copy.cancellable = cancellable;
         copy.headers.putAll(headers);
         return copy;
     }
@@ -194,6 +200,15 @@ public final class OutboxMessage {
      */
     public Optional<Instant> availableAt() {
         return Optional.ofNullable(availableAt);
+    }
+
+    /**
+     * Whether {@link OutboxSchedule} can cancel the event until it is due.
+     *
+     * @return {@code true} only if it has an {@link #availableAt()}
+     */
+    public boolean cancellable() {
+        return cancellable;
     }
 
     /**
@@ -215,7 +230,16 @@ public final class OutboxMessage {
 
     private List<Object> parts() {
         return Arrays.asList(
-                aggregateType, aggregateId, type, version, ordered, channel, contentType, headers, availableAt);
+                aggregateType,
+                aggregateId,
+                type,
+                version,
+                ordered,
+                channel,
+                contentType,
+                headers,
+                availableAt,
+                cancellable);
     }
 
     /**
@@ -242,6 +266,7 @@ public final class OutboxMessage {
         private String contentType = "application/json";
         private byte[] payload;
         private Instant availableAt;
+        private boolean cancellable;
 
         private Builder(String aggregateType, String aggregateId) {
             this.aggregateType = aggregateType;
@@ -289,6 +314,17 @@ public final class OutboxMessage {
          */
         public Builder availableAt(Instant time) {
             this.availableAt = requireNonNull(time, "time");
+            return this;
+        }
+
+        /**
+         * Lets {@link OutboxSchedule#cancel(OutboxMessage)} cancel the event until its {@link #availableAt(Instant)} time.
+         * Relays of releases without this method do not publish such an event.
+         *
+         * @return this
+         */
+        public Builder cancellable() {
+            this.cancellable = true;
             return this;
         }
 

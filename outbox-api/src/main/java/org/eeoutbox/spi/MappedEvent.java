@@ -24,7 +24,7 @@ public final class MappedEvent {
     public static final String PREFIX = "outbox.event.";
 
     private static final List<String> ATTRIBUTES =
-            List.of("aggregate", "aggregate-id", "type", "version", "ordered", "channel");
+            List.of("aggregate", "aggregate-id", "type", "version", "ordered", "channel", "available-at");
     private static final Pattern KEY =
             Pattern.compile(Pattern.quote(PREFIX) + "\"([^\"]+)\"\\.(" + String.join("|", ATTRIBUTES) + ")");
 

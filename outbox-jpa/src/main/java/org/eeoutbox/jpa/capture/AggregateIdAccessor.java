@@ -4,12 +4,14 @@ import java.lang.reflect.Member;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.spi.EventClasses;
 
 /** Reads the member of an event that holds the aggregate's id: one marked {@link AggregateId}, or a configured one. */
@@ -41,16 +43,23 @@ final class AggregateIdAccessor {
 
     /** A member that the configuration names, by the name of a record component, method, property or field. */
     static AggregateIdAccessor of(Class<?> eventClass, String name, String key) {
-        Set<Class<?>> types = EventClasses.hierarchy(eventClass);
-        String getter = "get" + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
-        return Stream.of(methods(types, name), methods(types, getter), fields(types, name))
-                .flatMap(Function.identity())
-                .findFirst()
+        return member(eventClass, name)
                 .map(member ->
                         checked(member, "'" + key + "' names '" + name + "' of " + eventClass.getName() + ", which"))
                 .orElseThrow(() -> new OutboxConfigurationException("'" + key + "' is '" + name + "', and "
-                        + eventClass.getName() + " has no method '" + name + "()' or '" + getter + "()' without"
+                        + eventClass.getName() + " has no method '" + name + "()' or '" + getter(name) + "()' without"
                         + " parameters and no field '" + name + "'. Name the one that holds the aggregate's id."));
+    }
+
+    static Optional<Member> member(Class<?> eventClass, String name) {
+        Set<Class<?>> types = EventClasses.hierarchy(eventClass);
+        return Stream.of(methods(types, name), methods(types, getter(name)), fields(types, name))
+                .flatMap(Function.identity())
+                .findFirst();
+    }
+
+    private static String getter(String name) {
+        return "get" + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
     }
 
     private static Stream<Member> methods(Set<Class<?>> types, String name) {
@@ -85,5 +94,16 @@ final class AggregateIdAccessor {
     /** The text form of the id of one event; {@code null} if it has none. */
     String idOf(Object event) {
         return member.read(event, "the aggregate id");
+    }
+
+    /** The text form of an id that is given without an event, as a value object or as its content. */
+    String textOf(Object id, Class<?> eventClass) {
+        String text = id == null ? null : member.readValue(id, AggregateIdAccessor::isIdType, "the aggregate id");
+        if (text == null) {
+            throw new OutboxMessageException("The aggregate id for " + eventClass.getName() + " is "
+                    + (id == null ? "null" : "a " + id.getClass().getName() + ", which yields no id")
+                    + ". Pass the value that the event's @AggregateId has.");
+        }
+        return text;
     }
 }

@@ -23,7 +23,8 @@ record EventType(
         boolean ordered,
         String channel,
         AggregateIdAccessor idAccessor,
-        EventHeaders headers) {
+        EventHeaders headers,
+        DueTimes dueTimes) {
 
     /** A class that is marked {@link Outboxed}. */
     static EventType of(Class<?> eventClass, Config config) {
@@ -38,7 +39,8 @@ record EventType(
                         outboxed.ordered(),
                         Channels.of(outboxed, config),
                         AggregateIdAccessor.of(eventClass),
-                        new EventHeaders(eventClass)));
+                        new EventHeaders(eventClass),
+                        new DueTimes(eventClass)));
     }
 
     /** A class that the configuration maps. */
@@ -55,7 +57,8 @@ record EventType(
                         Channels.of(mapped, config),
                         AggregateIdAccessor.of(
                                 eventClass, required(mapped, "aggregate-id"), mapped.key("aggregate-id")),
-                        new EventHeaders(eventClass)));
+                        new EventHeaders(eventClass),
+                        new DueTimes(eventClass, mapped)));
     }
 
     private static Class<?> load(MappedEvent mapped, ClassLoader loader) {
@@ -129,6 +132,7 @@ record EventType(
         }
         OutboxMessage.Builder message = about(id).contentType(serializer.contentType());
         headers.addTo(message, event);
+        dueTimes.addTo(message, event);
         byte[] payload = serialize(event, serializer);
         if (payload != null) {
             message.payload(payload);

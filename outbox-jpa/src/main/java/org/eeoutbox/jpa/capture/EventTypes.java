@@ -39,7 +39,11 @@ final class EventTypes {
      * @return empty if the object is no event of the outbox
      */
     Optional<EventType> of(Object event) {
-        return resolved.get(event.getClass());
+        return ofClass(event.getClass());
+    }
+
+    Optional<EventType> ofClass(Class<?> eventClass) {
+        return resolved.get(eventClass);
     }
 
     private Optional<EventType> nearest(Class<?> eventClass) {

@@ -19,7 +19,6 @@ import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.Waiting;
 
 /**
  * Writes the events of one transaction on the connection of the application's own EntityManager, hence in its transaction: first the counters, whose locks put the transactions of an aggregate in order, then the rows.
@@ -135,7 +134,7 @@ final class EventWriter {
             text.append(separator).append(row(event, parameters)).append(", ");
             text.append(bind("?", sequences.get(event), parameters));
             event.message().availableAt().ifPresent(time -> {
-                text.append(", " + dialect.instantParameter() + ", '" + Waiting.DELAYED + "'");
+                text.append(", " + dialect.instantParameter() + ", '" + event.waitingReason() + "'");
                 parameters.add(time.toString());
             });
             separator = "), (";
@@ -158,7 +157,7 @@ final class EventWriter {
         return String.join(
                 ", ",
                 bind("?", event.shard().channel(), parameters),
-                bind("?", event.shard().shard(), parameters),
+                bind("?", event.storedShard(), parameters),
                 bind(dialect.uuidParameter(), event.id().toString(), parameters),
                 bind("?", message.aggregateType(), parameters),
                 bind("?", message.aggregateId(), parameters),

@@ -46,6 +46,7 @@ public class OutboxExtension implements Extension {
     private final List<EventType> types = new ArrayList<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final RefusedEvents refusedEvents = new RefusedEvents();
+    private EventTypes eventTypes;
     private CaptureConfig captureConfig;
     private Optional<ReaderSettings> reader = Optional.empty();
     private PersistenceUnit persistenceUnit;
@@ -76,7 +77,8 @@ public class OutboxExtension implements Extension {
         attempt(() -> reader = ReaderSettings.read(config));
         attempt(() -> persistenceUnit = PersistenceUnit.find(loader));
         if (problems.isEmpty()) {
-            observe(discovery, new EventTypes(types, config));
+            eventTypes = new EventTypes(types, config);
+            observe(discovery, eventTypes);
         }
         // Not later: other extensions start to work after the validation, and what they throw would hide ours.
         problems.forEach(discovery::addDefinitionError);
@@ -209,6 +211,11 @@ public class OutboxExtension implements Extension {
      */
     List<EventType> types() {
         return List.copyOf(types);
+    }
+
+    /** The type that captures events of a class; empty if there is none. */
+    Optional<EventType> typeOf(Class<?> eventClass) {
+        return eventTypes.ofClass(eventClass);
     }
 
     /**

@@ -6,6 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.store.ScheduledEvents;
+import org.eeoutbox.jpa.store.ShardHash;
+import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.spi.ShardId;
 
 /** An event that was fired and is not written yet; its payload is final, its sequence is not known. */
@@ -23,7 +26,7 @@ record PendingEvent(UUID id, OutboxMessage message, Instant occurredAt, ShardId 
     }
 
     static int shard(String aggregateType, String aggregateId, int shards) {
-        return Math.floorMod(spread(aggregateType, aggregateId), shards);
+        return ShardHash.of(aggregateType, aggregateId, shards);
     }
 
     private static int length(Map<String, String> headers) {
@@ -32,19 +35,16 @@ record PendingEvent(UUID id, OutboxMessage message, Instant occurredAt, ShardId 
                 .sum();
     }
 
-    /**
-     * A hash that is the same in every JVM and release (String.hashCode is specified), with its bits mixed so that ids
-     * that differ little do not crowd into a few shards (the finaliser of MurmurHash3).
-     */
-    private static int spread(String aggregateType, String aggregateId) {
-        int hash = 31 * aggregateType.hashCode() + aggregateId.hashCode();
-        hash = (hash ^ hash >>> 16) * 0x85ebca6b;
-        hash = (hash ^ hash >>> 13) * 0xc2b2ae35;
-        return hash ^ hash >>> 16;
-    }
-
     boolean isDelayed() {
         return message.availableAt().isPresent();
+    }
+
+    int storedShard() {
+        return message.cancellable() ? ScheduledEvents.SHARD : shard.shard();
+    }
+
+    String waitingReason() {
+        return message.cancellable() ? Waiting.SCHEDULED : Waiting.DELAYED;
     }
 
     Aggregate aggregate() {

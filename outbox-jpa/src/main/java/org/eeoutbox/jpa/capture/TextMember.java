@@ -89,18 +89,38 @@ final class TextMember {
     /** Null if the member or the content of a value object is null. */
     @Nullable
     String read(Object event, String purpose) {
-        Object value = event;
-        for (Member member : path) {
-            try {
-                value = member instanceof Field field ? field.get(value) : ((Method) member).invoke(value);
-            } catch (InvocationTargetException e) {
-                throw new OutboxMessageException(
-                        "The method '" + member.getName() + "', which gives " + purpose + " of "
-                                + event.getClass().getName() + ", failed: see the cause.",
-                        e.getTargetException());
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException("It was made accessible.", e);
+        return read(path, event, purpose);
+    }
+
+    /** The same for the member's value, or one that it wraps. Null also if the value is of no such type. */
+    @Nullable
+    String readValue(Object value, Predicate<Class<?>> isText, String purpose) {
+        for (int i = 0; i < path.size(); i++) {
+            if (Members.type(path.get(i)).isInstance(value)) {
+                return read(path.subList(i + 1, path.size()), value, purpose);
             }
+        }
+        return isText.test(value.getClass()) ? read(List.of(), value, purpose) : null;
+    }
+
+    /** Reads an accessible member of an event, or of a value object in it. */
+    static @Nullable Object valueOf(Member member, Object owner, Object event, String purpose) {
+        try {
+            return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
+        } catch (InvocationTargetException e) {
+            throw new OutboxMessageException(
+                    "The method '" + member.getName() + "', which gives " + purpose + " of "
+                            + event.getClass().getName() + ", failed: see the cause.",
+                    e.getTargetException());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("It was made accessible.", e);
+        }
+    }
+
+    private static @Nullable String read(List<Member> members, Object start, String purpose) {
+        Object value = start;
+        for (Member member : members) {
+            value = valueOf(member, value, start, purpose);
             if (value == null) {
                 return null;
             }

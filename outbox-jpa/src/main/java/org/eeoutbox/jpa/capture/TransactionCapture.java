@@ -79,6 +79,16 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         events.add(event);
     }
 
+    /** Drops an aggregate's scheduled events of a type that are not written yet, and returns their number. */
+    int cancel(Aggregate aggregate, String type) {
+        int before = events.size();
+        events.subList(written, before)
+                .removeIf(event -> event.message().cancellable()
+                        && event.message().type().equals(type)
+                        && event.aggregate().equals(aggregate));
+        return before - events.size();
+    }
+
     /** An exception would be swallowed here and the transaction would commit, so it is kept for the net. */
     void early() {
         if (busy || ended || failure != null) {

@@ -57,6 +57,21 @@ public interface CaptureDialect {
         return "CAST(? AS uuid)";
     }
 
+    /** Converts a UUID column to text, for the same reason. */
+    default String uuidAsText(String column) {
+        return "CAST(" + column + " AS varchar(36))";
+    }
+
+    /** Whether a DELETE by key waits for a row's lock even if the committed row fails the rest of the condition. */
+    default boolean locksBeforeFiltering() {
+        return false;
+    }
+
+    /** A clause that makes a query see past its transaction's snapshot without waiting, if the database has one. */
+    default String latestRows() {
+        return "";
+    }
+
     /** Converts a text parameter such as 2026-01-31T12:00:00Z to a time column's type. */
     default String instantParameter() {
         return "CAST(? AS timestamp with time zone)";

@@ -79,6 +79,11 @@ public interface Syntax {
         return selectForUpdate(rows) + " SKIP LOCKED";
     }
 
+    /** The same for some columns of the first rows, which are given with their ORDER BY. */
+    default String selectSkipLocked(String columns, String rows, int limit) {
+        return "SELECT " + columns + " FROM " + rows + limit(limit) + " FOR UPDATE SKIP LOCKED";
+    }
+
     /** An update up to its WHERE clause, which may refer to the table by an alias. */
     default String updateAs(String table, String alias, String assignments) {
         return "UPDATE " + table + " " + alias + " SET " + assignments;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.jpa.store.Transitions.Unblocked;
 import org.eeoutbox.jpa.store.Waiting;
@@ -181,7 +182,11 @@ final class EventActions {
         if (row.isEmpty()) {
             return row;
         }
-        session.lock(row.get().shardId());
+        if (row.get().shard() != ScheduledEvents.SHARD) {
+            session.lock(row.get().shardId());
+        } else if (!session.lockScheduled(id)) {
+            return locked(session, id);
+        }
         return Finder.live(session.sql(), id);
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -115,7 +116,7 @@ record OverviewQuery(Sql sql, Instant now) {
         Map<String, Long> kinds = new HashMap<>();
         sql.forEach(
                 row -> kinds.put(row.getString(1), row.getLong(2)),
-                "SELECT error_kind, COUNT(*) FROM (SELECT error_kind FROM " + waitingIn(shards)
+                "SELECT error_kind, COUNT(*) FROM (SELECT error_kind FROM " + waitingIn(0, shards)
                         + " AND available_at >= ?" + sql.syntax().limit(Scans.CAP)
                         + ") w WHERE error_kind IS NOT NULL GROUP BY error_kind",
                 channel,
@@ -123,8 +124,8 @@ record OverviewQuery(Sql sql, Instant now) {
         return kinds;
     }
 
-    private static String waitingIn(int shards) {
-        String all = IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
+    private static String waitingIn(int first, int shards) {
+        String all = IntStream.range(first, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
         return "outbox_waiting WHERE channel = ? AND shard IN (" + all + ")";
     }
 
@@ -141,7 +142,7 @@ record OverviewQuery(Sql sql, Instant now) {
 
     private boolean hasOverdue(String channel, int shards) throws SQLException {
         return sql.exists(
-                "SELECT 1 FROM " + waitingIn(shards) + " AND available_at < ?"
+                "SELECT 1 FROM " + waitingIn(ScheduledEvents.SHARD, shards) + " AND available_at < ?"
                         + sql.syntax().limit(1),
                 channel,
                 now.minus(MAX_LAG));

@@ -4,10 +4,12 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +41,12 @@ record Session(Sql sql, Dialect dialect, Map<ShardId, Transitions> shards) {
     /** Like {@link #lock}, but returns {@code false} if no relay has registered the shard. */
     boolean lockIfServed(ShardId shard) throws SQLException {
         return new Transitions(sql.withTimeout(LOCK_TIMEOUT_SECONDS), dialect, shard).lock();
+    }
+
+    /** Locks a scheduled event, which is in no shard yet; {@code false} if it has been released or cancelled. */
+    boolean lockScheduled(UUID id) throws SQLException {
+        String row = "outbox_waiting WHERE id = ? AND shard = " + ScheduledEvents.SHARD;
+        return dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, id);
     }
 
     /** Keeps other operators, but not relays, away from a channel until the transaction ends. */

@@ -137,7 +137,9 @@ public final class JdbcOutboxStore implements OutboxStore {
     public Set<ShardId> pending(Set<String> channels) {
         SqlContext context = schema.context();
         try (Connection connection = connections.pool().getConnection()) {
-            return new LinkedHashSet<>(reader().pending(context.on(connection), channels));
+            Sql sql = context.on(connection);
+            ScheduledEvents.release(sql, schema.dialect(), channels);
+            return new LinkedHashSet<>(reader().pending(sql, channels));
         } catch (SQLException e) {
             throw failed("poll for pending events", e);
         }

@@ -23,7 +23,7 @@ public final class Publishers {
     private static final String DRAINED = " WHERE " + Publisher.RELAY.condition() + " AND paused_since IS NOT NULL"
             + " AND NOT EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = c.channel)"
             + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = c.channel AND w.reason NOT IN ('"
-            + Waiting.DELAYED + "', '" + Waiting.REPLAY + "'))"
+            + Waiting.DELAYED + "', '" + Waiting.SCHEDULED + "', '" + Waiting.REPLAY + "'))"
             + " AND NOT EXISTS (SELECT 1 FROM outbox_quarantine q WHERE q.channel = c.channel)";
 
     private Publishers() {}

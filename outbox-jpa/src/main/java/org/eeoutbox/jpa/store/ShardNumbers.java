@@ -18,7 +18,8 @@ final class ShardNumbers {
             "UPDATE outbox_channel SET " + Publisher.SET_SHARDS + " WHERE channel = ? AND " + Publisher.SHARDS + " <> ?"
                     + " AND paused_since IS NOT NULL"
                     + " AND NOT EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = ?)"
-                    + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = ?)"
+                    + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = ? AND w.shard > "
+                    + ScheduledEvents.SHARD + ")"
                     + " AND NOT EXISTS (SELECT 1 FROM outbox_quarantine q WHERE q.channel = ?)";
 
     /** The class of errors that a missing right belongs to, on all databases. */

@@ -69,6 +69,11 @@ public final class MySqlDialect extends InnoDbDialect {
         return "UUID_TO_BIN(?)";
     }
 
+    @Override
+    public String uuidAsText(String column) {
+        return "BIN_TO_UUID(" + column + ")";
+    }
+
     /** By default Connector/J ignores every fetch size but this one, which other drivers reject. */
     @Override
     public void stream(Statement query) throws SQLException {

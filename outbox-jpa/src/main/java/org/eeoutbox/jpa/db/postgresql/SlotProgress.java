@@ -16,6 +16,7 @@ import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
-    private static final int BATCH = 1_000;
+    private static final int BATCH = ScheduledEvents.BATCH;
     private static final long LONGEST_RUN_NANOS = 10_000_000_000L;
     private static final long PATIENCE_NANOS = 5_000_000_000L;
 
@@ -47,6 +48,8 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
             + " (SELECT ctid FROM outbox_event WHERE channel = p.channel AND shard = p.shard AND position <= ?"
             + " AND age(xmin) > age(CAST(CAST(? AS xid8) AS xid)) ORDER BY position LIMIT " + BATCH + ") e"
             + " LIMIT " + BATCH + "))";
+
+    private static final String CHANNELS = "SELECT channel FROM outbox_channel WHERE " + Publisher.EXTERNAL.condition();
 
     private static final String DUE = "SELECT 1 FROM " + PARTS + " JOIN outbox_waiting w ON w.channel = p.channel"
             + " AND w.shard = p.shard AND w.available_at <= statement_timestamp() LIMIT 1";
@@ -133,6 +136,9 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
         ReaderPosition before = last;
         last = now;
         told = null;
+        for (String channel : transactions.run(sql -> ScheduledEvents.dueChannels(sql, sql.strings(CHANNELS)))) {
+            repeat(until, sql -> ScheduledEvents.releaseBatch(sql, dialect, channel));
+        }
         if (transactions.run(sql -> sql.exists(DUE))) {
             repeat(until, sql -> sql.update(PUT_DUE));
         }

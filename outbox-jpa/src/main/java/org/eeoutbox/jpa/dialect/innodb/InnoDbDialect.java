@@ -70,6 +70,16 @@ public abstract class InnoDbDialect implements Dialect {
         return "CAST(TRIM(TRAILING 'Z' FROM ?) AS datetime(6))";
     }
 
+    @Override
+    public boolean locksBeforeFiltering() {
+        return true;
+    }
+
+    @Override
+    public String latestRows() {
+        return " FOR UPDATE SKIP LOCKED";
+    }
+
     /**
      * At REPEATABLE READ, the default, relays would block each other with gap locks and miss what a shard's last holder
      * removed. Without index dives, a list of over 200 values is planned by statistics and may scan the whole table.

@@ -1,0 +1,102 @@
+package org.eeoutbox.jpa.capture;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import org.eeoutbox.Cancellation;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.OutboxSchedule;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.HostModule;
+import org.jspecify.annotations.NullMarked;
+
+/** Cancels scheduled events in the caller's transaction: those that it has yet to write, and those in the table. */
+@NullMarked
+@ApplicationScoped
+@SuppressWarnings("NullAway.Init") // CDI sets the fields.
+public class Cancellations implements OutboxSchedule {
+
+    @Inject
+    private HostModule host;
+
+    @Inject
+    private OutboxExtension extension;
+
+    @Inject
+    private CaptureConfig config;
+
+    @Inject
+    private Schema schema;
+
+    private TransactionSynchronizationRegistry registry;
+    private EntityManager em;
+
+    /** For CDI. */
+    protected Cancellations() {}
+
+    @PostConstruct
+    void connect() {
+        registry = host.registry();
+        em = host.entityManager();
+    }
+
+    @Override
+    public Cancellation cancel(Class<?> eventClass, Object aggregateId) {
+        EventType type = extension
+                .typeOf(eventClass)
+                .orElseThrow(() -> new OutboxMessageException("Cannot cancel events of " + eventClass.getName()
+                        + ", which is not an event class. Name the class that is marked @Outboxed."));
+        if (!type.eventClass().equals(eventClass)) {
+            throw new OutboxMessageException("Cannot cancel only the events of " + eventClass.getName() + ": all"
+                    + " subtypes of " + type.eventClass().getName() + " have the type " + type.type() + ". Name that"
+                    + " class to cancel them all, or mark the subtype @Outboxed with a type of its own.");
+        }
+        return cancel(OutboxMessage.about(type.aggregate(), type.idAccessor().textOf(aggregateId, eventClass))
+                .type(type.type())
+                .channel(type.channel())
+                .build());
+    }
+
+    @Override
+    public Cancellation cancel(OutboxMessage like) {
+        String type = like.type();
+        int status = registry.getTransactionStatus();
+        if (status != Status.STATUS_ACTIVE && status != Status.STATUS_PREPARING) {
+            throw new OutboxTransactionRequiredException("The event " + type + " was cancelled without a transaction"
+                    + " that can commit (status " + status + "). Call from a method marked @Transactional, or from"
+                    + " an EJB.");
+        }
+        String channel = like.channel().orElse(config.defaultChannel());
+        if (!config.channels().contains(channel)) {
+            throw new OutboxMessageException("Cannot cancel the event " + type + ": the outbox has no channel '"
+                    + channel + "'. The channels are " + config.channels() + ".");
+        }
+        Aggregate aggregate = new Aggregate(channel, like.aggregateType(), like.aggregateId());
+        int stored = delete(aggregate, type);
+        int unwritten = registry.getResource(TransactionCapture.class) instanceof TransactionCapture fired
+                ? fired.cancel(aggregate, type)
+                : 0;
+        return new Cancellation(stored + unwritten);
+    }
+
+    private int delete(Aggregate aggregate, String type) {
+        try {
+            return new ScheduledRows(TransactionSql.early(em), schema).delete(aggregate, type);
+        } catch (RuntimeException e) {
+            // Some events may be deleted, and after a deadlock the database has undone the transaction's earlier work.
+            registry.setRollbackOnly();
+            throw new OutboxStoreException(
+                    "The transaction is rolled back: the event " + type + " could not be cancelled"
+                            + SqlErrors.cause(e).map(SqlErrors::describe).orElse(". See the cause.")
+                            + (SqlErrors.isConflict(e) ? " Retry the whole transaction." : ""),
+                    e);
+        }
+    }
+}
