@@ -27,6 +27,7 @@ public final class EventCriteria {
     private final String errorKind;
     private final Instant from;
     private final Instant until;
+    private final boolean scheduled;
 
     private EventCriteria(Parts parts) {
         state = parts.state;
@@ -38,6 +39,7 @@ public final class EventCriteria {
         errorKind = parts.errorKind;
         from = parts.from;
         until = parts.until;
+        scheduled = parts.scheduled;
     }
 
     /**
@@ -154,6 +156,22 @@ public final class EventCriteria {
         return new EventCriteria(parts);
     }
 
+    /**
+     * Only events that were stored for a later time and have not failed. They are listed in the order in which they are due.
+     *
+     * @return narrower criteria
+     * @throws OutboxOperationException if the state is not {@link EventState#WAITING}
+     */
+    public EventCriteria scheduled() {
+        if (state != EventState.WAITING) {
+            throw new OutboxOperationException("Events that are " + state.name().toLowerCase(java.util.Locale.ROOT)
+                    + " are not scheduled; select waiting ones.");
+        }
+        Parts parts = parts();
+        parts.scheduled = true;
+        return new EventCriteria(parts);
+    }
+
     /** What databases can hold ends before what an Instant can. */
     private static Instant storable(Instant time) {
         return time.isBefore(EARLIEST) ? EARLIEST : time.isAfter(LATEST) ? LATEST : time;
@@ -240,6 +258,15 @@ public final class EventCriteria {
         return Optional.ofNullable(until);
     }
 
+    /**
+     * Whether only scheduled events match.
+     *
+     * @return {@code true} after {@link #scheduled()}
+     */
+    public boolean isScheduled() {
+        return scheduled;
+    }
+
     private Parts parts() {
         Parts parts = new Parts();
         parts.state = state;
@@ -251,6 +278,7 @@ public final class EventCriteria {
         parts.errorKind = errorKind;
         parts.from = from;
         parts.until = until;
+        parts.scheduled = scheduled;
         return parts;
     }
 
@@ -264,5 +292,6 @@ public final class EventCriteria {
         private String errorKind;
         private Instant from;
         private Instant until;
+        private boolean scheduled;
     }
 }

@@ -50,7 +50,7 @@ public record EventInfo(
      * Why an event waits.
      *
      * @param reason {@code retry} after a failure, {@code blocked} behind another event of its aggregate,
-     *     {@code delayed}, {@code replay} to be sent once more, or {@code resuming} as the next event of an unblocked
+     *     {@code scheduled} while it can be cancelled, {@code delayed}, {@code replay} to be sent once more, or {@code resuming} as the next event of an unblocked
      *     aggregate that is catching up, {@code running} during a consumer's slow call, or {@code unknown-type} until
      *     a deployment knows its type; later releases may add others
      * @param until when it is due, by the database's clock; empty if it waits for another event

@@ -36,6 +36,10 @@ final class JdbcOperations implements OutboxOperations {
     @Override
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
         Paging paging = new Paging(limit, MAX_PAGE);
+        if (criteria.isScheduled()) {
+            ScheduledQuery query = new ScheduledQuery(criteria, paging, from);
+            return transactions.run("find scheduled events", session -> query.read(session.sql()));
+        }
         Conditions conditions = Conditions.of(criteria);
         from.ifPresent(position -> Position.apply(conditions, Place.of(criteria.state()), position));
         List<Row> rows = transactions.run(

@@ -1,0 +1,32 @@
+package org.eeoutbox.jpa.capture;
+
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.InnoDbServer;
+import org.eeoutbox.jpa.MySqlServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+class MySqlScheduleIT extends ScheduleContract {
+
+    private static InnoDbServer server;
+
+    @BeforeAll
+    static void start() {
+        server = MySqlServer.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Override
+    DataSource owner() {
+        return server.dataSource();
+    }
+
+    @Override
+    DataSource as(String role) {
+        return server.as(role);
+    }
+}
