@@ -148,7 +148,10 @@ final class Servers implements AutoCloseable {
                   curl -i %1$s/orders -H 'Content-Type: application/json' -d '{"customer":"alice","total":42.50}'
                   curl %2$s/customers/alice/invoices
                   curl %1$s/customers/alice
+                  curl -X POST %1$s/orders/<the id from the first response>/payment
                   curl -X DELETE %1$s/orders/<the id from the first response>
+
+                An order that is not paid within 30 minutes is cancelled.
 
                 Ctrl-C stops everything.""".formatted(
                         address(orders),

@@ -15,6 +15,7 @@ import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 
 /** Cancels scheduled events in the caller's transaction: those that it has yet to write, and those in the table. */
@@ -78,15 +79,14 @@ public class Cancellations implements OutboxSchedule {
             throw new OutboxMessageException("Cannot cancel the event " + type + ": the outbox has no channel '"
                     + channel + "'. The channels are " + config.channels() + ".");
         }
-        Aggregate aggregate = new Aggregate(channel, like.aggregateType(), like.aggregateId());
-        int stored = delete(aggregate, type);
+        int stored = delete(new AggregateKey(channel, like.aggregateType(), like.aggregateId()), type);
         int unwritten = registry.getResource(TransactionCapture.class) instanceof TransactionCapture fired
-                ? fired.cancel(aggregate, type)
+                ? fired.cancel(new Aggregate(channel, like.aggregateType(), like.aggregateId()), type)
                 : 0;
         return new Cancellation(stored + unwritten);
     }
 
-    private int delete(Aggregate aggregate, String type) {
+    private int delete(AggregateKey aggregate, String type) {
         try {
             return new ScheduledRows(TransactionSql.early(em), schema).delete(aggregate, type);
         } catch (RuntimeException e) {

@@ -8,6 +8,7 @@ import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,23 +16,20 @@ import org.jspecify.annotations.NullMarked;
  * deletes them by id: on InnoDB, deleting a range would lock gaps, and neighbours that reschedule would deadlock.
  */
 @NullMarked
-final class ScheduledRows {
-
-    /** Not by the shard, which would invite the planner to read all scheduled events of the channel. */
-    private static final String SCHEDULED = " AND reason = '" + Waiting.SCHEDULED + "'";
+public final class ScheduledRows {
 
     private record Candidate(String id, boolean due) {}
 
     private final CallerSql sql;
     private final Dialect dialect;
 
-    ScheduledRows(TransactionSql sql, Schema schema) {
+    public ScheduledRows(TransactionSql sql, Schema schema) {
         this.sql = schema.captureContext().through(sql);
         this.dialect = schema.dialect();
     }
 
     /** Returns how many events were deleted. One that has gone may have been rescheduled, so that starts another round. */
-    int delete(Aggregate aggregate, String type) {
+    public int delete(AggregateKey aggregate, String type) {
         Set<String> tried = new HashSet<>();
         int deleted = 0;
         boolean missed = false;
@@ -49,10 +47,12 @@ final class ScheduledRows {
         return deleted;
     }
 
-    private List<Candidate> find(Aggregate aggregate, String type, String locking) {
+    /** Not by the shard, which would invite the planner to read all scheduled events of the channel. */
+    private List<Candidate> find(AggregateKey aggregate, String type, String locking) {
         String query = "SELECT " + dialect.uuidAsText("id") + " AS event,"
                 + " CASE WHEN available_at <= CURRENT_TIMESTAMP THEN 1 ELSE 0 END AS due FROM outbox_waiting"
-                + " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ? AND type = ?" + SCHEDULED
+                + " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ? AND type = ? AND reason = '"
+                + Waiting.SCHEDULED + "'"
                 + " ORDER BY position" + locking;
         return sql.query(query, aggregate.channel(), aggregate.type(), aggregate.id(), type).stream()
                 .map(row -> new Candidate((String) row[0], ((Number) row[1]).intValue() == 1))
@@ -61,7 +61,7 @@ final class ScheduledRows {
 
     /** The lock on a due event may be that of a relay which has released it, and is now waiting for a broker. */
     private int delete(Candidate candidate) {
-        String row = "outbox_waiting WHERE id = " + dialect.uuidParameter() + SCHEDULED;
+        String row = "outbox_waiting WHERE id = " + dialect.uuidParameter() + " AND shard = " + ScheduledEvents.SHARD;
         if (candidate.due()
                 && dialect.locksBeforeFiltering()
                 && sql.query(dialect.selectSkipLocked(row), candidate.id()).isEmpty()) {

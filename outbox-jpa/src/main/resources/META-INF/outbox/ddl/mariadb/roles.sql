@@ -26,7 +26,7 @@ GRANT SHOW VIEW ON outbox_published TO outbox_application;
 GRANT SHOW VIEW ON outbox_audit TO outbox_application;
 
 -- Cancels scheduled events. Cannot read payloads, headers or errors.
-GRANT SELECT (id, channel, aggregatetype, aggregateid, type, position, reason, available_at) ON outbox_waiting TO outbox_application;
+GRANT SELECT (id, channel, shard, aggregatetype, aggregateid, type, position, reason, available_at) ON outbox_waiting TO outbox_application;
 GRANT DELETE ON outbox_waiting TO outbox_application;
 
 -- Publishes events and removes expired rows.

@@ -18,7 +18,7 @@ GRANT USAGE ON SEQUENCE outbox_position TO outbox_application;
 GRANT SELECT, INSERT, UPDATE ON outbox_aggregate, outbox_inbox_sequence TO outbox_application;
 
 -- Cancels scheduled events. Cannot read payloads, headers or errors.
-GRANT SELECT (id, channel, aggregatetype, aggregateid, type, position, reason, available_at) ON outbox_waiting TO outbox_application;
+GRANT SELECT (id, channel, shard, aggregatetype, aggregateid, type, position, reason, available_at) ON outbox_waiting TO outbox_application;
 GRANT DELETE ON outbox_waiting TO outbox_application;
 
 -- Who publishes them, and removes what is past its retention.

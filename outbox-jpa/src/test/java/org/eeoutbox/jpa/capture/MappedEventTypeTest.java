@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.persistence.Entity;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
@@ -61,6 +62,18 @@ class MappedEventTypeTest {
         assertThat(message.version()).isEqualTo(3);
         assertThat(message.ordered()).isFalse();
         assertThat(message.channel()).contains("shipments");
+    }
+
+    public record Reminder(String id, Instant due) {}
+
+    @Test
+    void theConfigurationNamesTheDueTime() {
+        Instant due = Instant.parse("2030-01-01T00:00:00Z");
+        OutboxMessage message = read(Reminder.class, Map.of("aggregate-id", "id", "available-at", "due"))
+                .message(new Reminder("1", due), new JsonbPayloadSerializer());
+        assertThat(message.availableAt()).contains(due);
+        assertThat(message.cancellable()).isTrue();
+        refused(Reminder.class.getName(), Map.of("aggregate-id", "id", "available-at", "dew"), "is 'dew'");
     }
 
     @Test

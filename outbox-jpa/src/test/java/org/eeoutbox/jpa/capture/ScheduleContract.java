@@ -224,7 +224,7 @@ abstract class ScheduleContract {
         assertThat(operations().discard(id, WHY).done()).isTrue();
         assertThat(new OperationsDatabase(owner(), schema)
                         .as("test")
-                        .erase(new AggregateKey(CHANNEL, "order", "3"), true, WHY)
+                        .erase(aggregate("3"), true, WHY)
                         .done())
                 .isTrue();
 
@@ -279,8 +279,8 @@ abstract class ScheduleContract {
         return delayed(id).availableAt(due).cancellable();
     }
 
-    private static Aggregate aggregate(String id) {
-        return new Aggregate(CHANNEL, "order", id);
+    private static AggregateKey aggregate(String id) {
+        return new AggregateKey(CHANNEL, "order", id);
     }
 
     private Connection begin() throws SQLException {

@@ -141,6 +141,21 @@ class PostgreSqlReadEventsIT {
         assertThat(texts("SELECT position FROM outbox_waiting")).containsExactly("3");
     }
 
+    @Test
+    void aScheduledEventIsPutIntoTheLogWhenItIsDue() throws SQLException {
+        ReadEvents node = node(Duration.ZERO);
+        node.open();
+        insert(1, 3);
+        String columns = Schema.EVENT_COLUMNS;
+        execute("WITH moved AS (DELETE FROM outbox_event RETURNING " + columns + ") INSERT INTO outbox_waiting ("
+                + columns + ", reason, available_at) SELECT " + columns + ", 'scheduled', CURRENT_TIMESTAMP"
+                + " + (position - 2) * interval '1 hour' FROM moved; UPDATE outbox_waiting SET shard = -1");
+        read();
+        node.follow();
+        assertThat(read()).isEqualTo(2);
+        assertThat(texts("SELECT position FROM outbox_waiting")).containsExactly("3");
+    }
+
     /** Shards that are too many stay, and history names them. */
     @Test
     void aReplayOfAFormerShardIsPutIntoTheLogToo() throws SQLException {

@@ -34,7 +34,7 @@ final class FindCommand extends DatabaseCommand {
 
     @Override
     int run(OutboxOperations operations, Report report) {
-        report.page(state, operations.find(criteria.in(state), limit, Optional.ofNullable(after)));
+        report.page(Names.of(state), operations.find(criteria.in(state), limit, Optional.ofNullable(after)));
         return 0;
     }
 }

@@ -13,7 +13,6 @@ import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
-import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 
@@ -27,7 +26,7 @@ final class JsonReport implements Report {
     }
 
     @Override
-    public void page(EventState state, EventPage page) {
+    public void page(String kind, EventPage page) {
         JsonArrayBuilder events = Json.createArrayBuilder();
         page.events().forEach(event -> events.add(event(event)));
         print(Json.createObjectBuilder()

@@ -29,6 +29,7 @@ import picocli.CommandLine.TypeConversionException;
             StatusCommand.class,
             DoctorCommand.class,
             FindCommand.class,
+            ScheduledCommand.class,
             ShowCommand.class,
             RepairCommand.class,
             RepublishCommand.class,

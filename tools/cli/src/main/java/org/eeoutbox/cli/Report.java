@@ -6,14 +6,13 @@ import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventPage;
-import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 
 /** How results are written to standard output. */
 interface Report {
 
-    void page(EventState state, EventPage page);
+    void page(String kind, EventPage page);
 
     void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content);
 

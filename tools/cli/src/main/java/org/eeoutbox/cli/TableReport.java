@@ -10,7 +10,6 @@ import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
-import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 
@@ -29,9 +28,9 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void page(EventState state, EventPage page) {
+    public void page(String kind, EventPage page) {
         if (page.events().isEmpty()) {
-            out.println("No " + Names.of(state) + " events.");
+            out.println("No " + kind + " events.");
             return;
         }
         List<List<String>> rows = new ArrayList<>(List.of(HEADER));

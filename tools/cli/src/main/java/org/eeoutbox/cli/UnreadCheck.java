@@ -9,6 +9,7 @@ import org.eeoutbox.internal.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -92,13 +93,14 @@ record UnreadCheck(Sql sql) {
 
     private List<Finding> outsideShards(String table) throws SQLException {
         String events = "EXISTS (SELECT 1 FROM " + table + " e WHERE e.channel = c.channel AND e.shard ";
+        int lowest = table.equals("outbox_waiting") ? ScheduledEvents.SHARD : 0;
         return sql.list(
                 row -> Finding.error(
                         about(row.getString(1)) + sql.translation().apply(table) + " has events outside the channel's "
                                 + row.getInt(2) + " shards.",
                         "Give all writers the same outbox.shards. Then set these rows' shard to that of their aggregate's other events, or to 0 if it has none."),
-                "SELECT channel, " + Publisher.SHARDS + " FROM outbox_channel c WHERE " + events + "< 0) OR " + events
-                        + ">= " + Publisher.SHARDS + ")");
+                "SELECT channel, " + Publisher.SHARDS + " FROM outbox_channel c WHERE " + events + "< " + lowest
+                        + ") OR " + events + ">= " + Publisher.SHARDS + ")");
     }
 
     private static String about(String channel) {

@@ -56,6 +56,25 @@ class CommandsTest {
     }
 
     @Test
+    void scheduledListsTheNextEventFirstAndDoctorAcceptsIt() throws SQLException {
+        run("schema migrate");
+        assertThat(run("scheduled").out()).contains("No scheduled events.");
+        sql.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('deadlines', 1)");
+        sql.execute("INSERT INTO outbox_shard (channel, shard) VALUES ('deadlines', 0)");
+        String healthy = run("doctor").out();
+        sql.execute("INSERT INTO outbox_waiting (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+                + " content_type, occurred_at, reason, available_at) SELECT 'deadlines', -1, RANDOM_UUID(), 'order', x,"
+                + " 'payment.overdue', 1, 'application/json', NOW(), 'scheduled',"
+                + " DATEADD(DAY, -x, TIMESTAMP WITH TIME ZONE '2999-01-03 00:00:00Z') FROM SYSTEM_RANGE(1, 2)");
+
+        assertThat(run("scheduled").out())
+                .containsSubsequence("order 2", "scheduled until 2999-01-01", "order 1", "scheduled until 2999-01-02");
+        assertThat(run("scheduled --aggregate-id 1 --output json").json().getJsonArray("events"))
+                .hasSize(1);
+        assertThat(run("doctor").out()).isEqualTo(healthy);
+    }
+
+    @Test
     void printHonoursTheNames() throws SQLException {
         sql.execute("CREATE SCHEMA \"My-shop\"");
         sql.execute(run("schema print --schema My-shop --prefix Order- --output json")

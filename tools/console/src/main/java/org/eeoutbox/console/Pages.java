@@ -44,7 +44,7 @@ final class Pages implements Frontend {
             html.finish(200, query.path());
         } catch (RuntimeException e) {
             HttpError error = HttpError.of(e);
-            if (query != Query.EVENTS) {
+            if (query != Query.EVENTS && query != Query.SCHEDULED) {
                 throw error;
             }
             html.put("alert", error.detail);

@@ -16,9 +16,11 @@ import org.eeoutbox.internal.SlowCall;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerInfo;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
@@ -61,19 +63,22 @@ record Queries(Backend backend) {
         return switch (query) {
             case OVERVIEW -> overview();
             case QUARANTINE -> new Causes(backend.inspection.quarantineCauses());
-            case EVENTS -> {
-                EventPage page = backend.operations.find(in.criteria(in.state()), in.limit(), in.optional("cursor"));
-                if (page.events().isEmpty()) {
-                    requireKnownChannel(in);
-                }
-                yield new Page<>(page.events(), page.next());
-            }
+            case EVENTS -> find(in.criteria(in.state()), in);
+            case SCHEDULED -> find(in.criteria(EventState.WAITING).scheduled(), in);
             case EVENT -> details(in);
             case TIMELINE -> timeline(in);
             case CONSUMERS -> consumers();
             case AUDIT ->
                 backend.inspection.audit(in.optional("id").map(given -> in.id()), in.limit(), in.optional("cursor"));
         };
+    }
+
+    private Page<EventInfo> find(EventCriteria criteria, Parameters in) {
+        EventPage page = backend.operations.find(criteria, in.limit(), in.optional("cursor"));
+        if (page.events().isEmpty()) {
+            requireKnownChannel(in);
+        }
+        return new Page<>(page.events(), page.next());
     }
 
     /** Tells a mistyped channel from one without matches. */

@@ -7,6 +7,7 @@ enum Query implements Route {
     OVERVIEW("Overview", ""),
     QUARANTINE("Quarantine", ""),
     EVENTS("Events", "state " + FILTERS + " limit cursor"),
+    SCHEDULED("Scheduled", AGGREGATE + " type limit cursor"),
     EVENT("Event", "id"),
     TIMELINE("Timeline", AGGREGATE + " limit cursor"),
     CONSUMERS("Consumers", ""),

@@ -30,6 +30,7 @@ class InputTest extends EmbeddedConsole {
     @ParameterizedTest
     @EnumSource
     void storedAndSearchedMarkupStaysText(Query query) {
+        TABLES.schedule("2999-01-01T00:00:00Z");
         Reply page = OPERATOR.get(url(query));
         assertNoMarkup(page);
         assertThat(page.text()).contains(Tables.MARKUP);

@@ -69,6 +69,11 @@ final class Tables {
                 "2, '%s', DATEADD(HOUR, 1, NOW()), '%s', 'Some progress.'".formatted(reason, kind));
     }
 
+    void schedule(String due) {
+        insert("waiting", UUID.randomUUID(), "reason, available_at", "'scheduled', '" + due + "'");
+        sql("UPDATE outbox_waiting SET shard = -1 WHERE reason = 'scheduled'");
+    }
+
     void quarantineUnordered(int count) {
         IntStream.range(0, count).forEach(i -> quarantine(UUID.randomUUID(), "NULL"));
     }

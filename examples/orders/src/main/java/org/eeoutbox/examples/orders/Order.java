@@ -17,6 +17,7 @@ public class Order {
     private String customer;
     private BigDecimal total;
     private boolean cancelled;
+    private boolean paid;
 
     protected Order() {}
 
@@ -40,6 +41,14 @@ public class Order {
 
     public boolean isCancelled() {
         return cancelled;
+    }
+
+    public boolean isPaid() {
+        return paid;
+    }
+
+    void pay() {
+        paid = true;
     }
 
     /** Says whether this changed anything. */

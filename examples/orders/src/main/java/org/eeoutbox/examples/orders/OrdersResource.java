@@ -44,6 +44,16 @@ public class OrdersResource {
         return orders.find(id).orElseThrow(NotFoundException::new);
     }
 
+    @POST
+    @Path("{id}/payment")
+    @Consumes(MediaType.WILDCARD)
+    public Response pay(@PathParam("id") UUID id) {
+        Order order = orders.pay(id).orElseThrow(NotFoundException::new);
+        return Response.status(order.isPaid() ? Response.Status.OK : Response.Status.CONFLICT)
+                .entity(order)
+                .build();
+    }
+
     @DELETE
     @Path("{id}")
     public Order cancel(@PathParam("id") UUID id) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.inject.Inject;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.testing.junit.OutboxTest;
@@ -36,7 +37,9 @@ class OrdersTest {
         UUID kept = orders.place("alice", TEN).getId();
         orders.cancel(orders.place("alice", TEN).getId());
         outbox.relay();
-        assertThat(outbox.pending()).hasSize(3);
+        assertThat(outbox.pending())
+                .extracting(OutboxMessage::type)
+                .containsExactly("order.placed", "payment.overdue", "order.placed", "order.cancelled");
 
         outbox.restoreChannel("orders");
         outbox.relay();
@@ -61,5 +64,20 @@ class OrdersTest {
 
         assertThat(orders.find(declined).orElseThrow().isCancelled()).isTrue();
         assertThat(outbox.committed(OrderCancelled.class)).containsExactly(new OrderCancelled("alice", declined));
+    }
+
+    @Test
+    void cancelsAnOrderThatIsNotPaidInTime(TestOutbox outbox) {
+        UUID paid = orders.place("alice", TEN).getId();
+        UUID unpaid = orders.place("alice", TEN).getId();
+        outbox.advanceTime(Duration.ofMinutes(10));
+        outbox.relay();
+        assertThat(orders.pay(paid).orElseThrow().isPaid()).isTrue();
+
+        outbox.advanceTime(Duration.ofMinutes(20));
+        outbox.relay();
+
+        assertThat(outbox.published(OrderCancelled.class)).containsExactly(new OrderCancelled("alice", unpaid));
+        assertThat(orders.pay(unpaid).orElseThrow().isPaid()).isFalse();
     }
 }

@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
@@ -35,6 +37,24 @@ final class Sources {
                     (method, arguments, original) -> {
                         if (method.equals("prepareStatement")) {
                             arguments[0] = change.apply((String) arguments[0]);
+                        }
+                        return original.call(arguments);
+                    },
+                    connection);
+        });
+    }
+
+    /** Relays that open a connection for every poll would keep a small machine busy with that. */
+    static DataSource pooled(DataSource source) {
+        Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+        return source(() -> {
+            Connection reused = idle.poll();
+            Connection connection = reused == null ? source.getConnection() : reused;
+            return connection(
+                    (method, arguments, original) -> {
+                        if (method.equals("close") && !connection.isClosed() && connection.getAutoCommit()) {
+                            idle.add(connection);
+                            return null;
                         }
                         return original.call(arguments);
                     },

@@ -26,6 +26,7 @@ import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.tests.Entities;
@@ -49,6 +50,9 @@ abstract class CaptureContract extends CapturedRows {
 
     @Inject
     Outbox outbox;
+
+    @Inject
+    OutboxSchedule schedule;
 
     @Inject
     Entities entities;
@@ -278,6 +282,32 @@ abstract class CaptureContract extends CapturedRows {
                 .isEqualTo("{\"traceparent\":\"00-é-1\"}");
         assertThat(value("SELECT payload FROM outbox_event WHERE aggregateid = 'p2'"))
                 .isNull();
+    }
+
+    /** The pool has one connection. */
+    @Test
+    void aCancellationCommitsAndRollsBackWithItsTransaction() throws Exception {
+        OutboxMessage scheduled = clockStruck()
+                .unordered()
+                .availableAt(Instant.parse("2999-01-01T00:00:00Z"))
+                .cancellable()
+                .build();
+        transaction.begin();
+        outbox.append(scheduled);
+        transaction.commit();
+
+        transaction.begin();
+        assertThat(schedule.cancel(scheduled).inTime()).isTrue();
+        transaction.rollback();
+        assertThat(value("SELECT COUNT(*) FROM outbox_waiting")).isEqualTo(1L);
+
+        transaction.begin();
+        outbox.append(scheduled);
+        assertThat(schedule.cancel(scheduled).count()).isEqualTo(2);
+        shop.place("4711");
+        transaction.commit();
+        assertThat(value("SELECT COUNT(*) FROM outbox_waiting")).isEqualTo(0L);
+        assertThat(onlyRow().type()).isEqualTo("order.placed");
     }
 
     /** Capture writes two times, and the caller chooses only the one at which an event becomes available. */

@@ -2,6 +2,7 @@ package org.eeoutbox.testing.junit;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import org.eeoutbox.jpa.store.Waiting;
 record StoredEvents(DataSource source, Schema schema) {
     static final String PENDING = "outbox_event";
     static final String WAITING = "outbox_waiting";
+    private static final String IS_SCHEDULED =
+            " WHERE reason IN ('" + Waiting.SCHEDULED + "', '" + Waiting.DELAYED + "')";
+    static final String SCHEDULED = WAITING + IS_SCHEDULED;
     static final String QUARANTINED = "outbox_quarantine";
     static final String PUBLISHED = "outbox_published";
 
@@ -50,15 +54,26 @@ record StoredEvents(DataSource source, Schema schema) {
 
     void releaseDelayed() {
         makeDue(Waiting.DELAYED);
+        makeDue(Waiting.SCHEDULED);
+    }
+
+    /** The database's clock cannot be set, so the due times move towards it. */
+    void advance(Duration time) {
+        update(
+                "UPDATE outbox_waiting SET available_at = DATEADD(MILLISECOND, CAST(? AS bigint), available_at)"
+                        + IS_SCHEDULED,
+                -time.toMillis());
     }
 
     private void makeDue(String reason) {
+        update(
+                "UPDATE outbox_waiting SET available_at = occurred_at WHERE reason = ? AND available_at IS NOT NULL",
+                reason);
+    }
+
+    private void update(String statement, Object parameter) {
         try (Connection connection = source.getConnection()) {
-            Sql.verbatim(connection)
-                    .update(
-                            schema.text(
-                                    "UPDATE outbox_waiting SET available_at = occurred_at WHERE reason = ? AND available_at IS NOT NULL"),
-                            reason);
+            Sql.verbatim(connection).update(schema.text(statement), parameter);
         } catch (SQLException e) {
             throw new OutboxStoreException("Cannot update the outbox tables.", e);
         }

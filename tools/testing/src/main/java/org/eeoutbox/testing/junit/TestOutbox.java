@@ -1,6 +1,7 @@
 package org.eeoutbox.testing.junit;
 
 import jakarta.enterprise.inject.Instance;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -82,12 +83,32 @@ public final class TestOutbox {
     }
 
     /**
-     * Reads the events that are yet to be published: new, delayed, blocked or awaiting a retry.
+     * Reads the events that are yet to be published: new, scheduled, blocked or awaiting a retry.
      *
      * @return the messages, in the order in which they were stored
      */
     public List<OutboxMessage> pending() {
         return read(StoredEvents.PENDING, StoredEvents.WAITING);
+    }
+
+    /**
+     * Reads the events that were stored for a later time, and have been neither cancelled nor tried.
+     *
+     * @return the messages, in the order in which they were stored
+     */
+    public List<OutboxMessage> scheduled() {
+        return read(StoredEvents.SCHEDULED);
+    }
+
+    /**
+     * Decrypts and deserializes the {@linkplain #scheduled() scheduled} events of one class.
+     *
+     * @param type an event class, or a sealed interface of event classes
+     * @param <T> that class
+     * @return the events, without tombstones
+     */
+    public <T> List<T> scheduled(Class<T> type) {
+        return codec.decode(scheduled(), type);
     }
 
     /**
@@ -177,7 +198,22 @@ public final class TestOutbox {
         relay.restore(known(channel, relay.channels(), "Channels of the outbox"));
     }
 
-    /** Makes the messages that wait for their {@code availableAt} due for the next {@link #relay}. */
+    /**
+     * Lets time pass for the events that are {@linkplain #scheduled() scheduled} now. The next {@link #relay} publishes those
+     * that have become due. No clock changes, so an event that is fired afterwards waits for its whole delay.
+     *
+     * @param time how much; calls add up
+     * @throws IllegalArgumentException if it is negative
+     */
+    public void advanceTime(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("Time cannot go backwards: " + time + ". Pass a positive duration.");
+        }
+        transactions.requireNone("advanceTime()");
+        stored.advance(time);
+    }
+
+    /** Makes all {@linkplain #scheduled() scheduled} events due for the next {@link #relay}. */
     public void releaseDelayed() {
         stored.releaseDelayed();
     }

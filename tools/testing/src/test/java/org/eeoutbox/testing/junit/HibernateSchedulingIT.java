@@ -1,0 +1,11 @@
+package org.eeoutbox.testing.junit;
+
+@OutboxTest(
+        beans = SchedulingTest.Library.class,
+        config = {
+            "jakarta.persistence.provider=org.hibernate.jpa.HibernatePersistenceProvider",
+            "outbox.capture=sql",
+            "outbox.inbox.desk.order=reject",
+            "mp.messaging.outgoing.fees.connector=smallrye-kafka"
+        })
+class HibernateSchedulingIT extends SchedulingTest {}
