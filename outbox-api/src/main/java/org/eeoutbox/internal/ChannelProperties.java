@@ -18,9 +18,14 @@ import org.eeoutbox.spi.MessagingKeys;
  * @param prefix what the channel's keys begin with; see {@link MessagingKeys}
  * @param defaults values by attribute name, which may include {@code connector}
  * @param inherited values by attribute name that rank between the channel's keys and the connector's
+ * @param overrides values by bare name that replace what the application has configured
  */
 public record ChannelProperties(
-        Config config, String prefix, Map<String, String> defaults, Map<String, String> inherited) {
+        Config config,
+        String prefix,
+        Map<String, String> defaults,
+        Map<String, String> inherited,
+        Map<String, String> overrides) {
 
     static final String CONNECTOR = "connector";
 
@@ -36,13 +41,27 @@ public record ChannelProperties(
     }
 
     /**
+     * Creates a channel without overrides.
+     *
+     * @param config the application's configuration
+     * @param prefix what the channel's keys begin with
+     * @param defaults values by bare name, below all others
+     * @param inherited values by bare name, above those of the connector
+     */
+    public ChannelProperties(
+            Config config, String prefix, Map<String, String> defaults, Map<String, String> inherited) {
+        this(config, prefix, defaults, inherited, Map.of());
+    }
+
+    /**
      * Reads an attribute.
      *
      * @param attribute a bare name, such as {@code topic}
      * @return the value without surrounding blanks, unless it is a password; empty if it is unset or blank
      */
     public Optional<String> value(String attribute) {
-        return configured(prefix, attribute)
+        return Optional.ofNullable(overrides.get(attribute))
+                .or(() -> configured(prefix, attribute))
                 .or(() -> Optional.ofNullable(inherited.get(attribute)))
                 .or(() -> attribute.equals(CONNECTOR)
                         ? Optional.empty()

@@ -17,7 +17,7 @@ public final class KnownKeys {
 
     /** Keys of one channel: the name stands between. */
     private static final Pattern OF_CHANNEL =
-            Pattern.compile("outbox\\.channel\\.(.+)\\.(max-rate|on-quarantine|rollout)");
+            Pattern.compile("outbox\\.channel\\.(.+)\\.(format|max-rate|on-quarantine|rollout)");
 
     /** Keys of one consumer. */
     private static final Pattern OF_CONSUMER =
@@ -30,7 +30,7 @@ public final class KnownKeys {
 
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
-            Pattern.compile("OUTBOX_(CHANNEL_.+_(MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
+            Pattern.compile("OUTBOX_(CHANNEL_.+_(FORMAT|MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
                     + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE|CONCURRENCY|SLOW_AFTER|SPARE_THREADS|TIMEOUT))");
 
     private static final List<String> KEYS = List.of(
@@ -47,6 +47,7 @@ public final class KnownKeys {
             "outbox.cdc.slot",
             "outbox.cdc.url",
             "outbox.cdc.user",
+            "outbox.channel.<name>.format",
             "outbox.channel.<name>.max-rate",
             "outbox.channel.<name>.on-quarantine",
             "outbox.channel.<name>.rollout",

@@ -23,8 +23,16 @@ public final class MappedEvent {
     /** What all keys begin with; the class name in quotes and an attribute follow. */
     public static final String PREFIX = "outbox.event.";
 
-    private static final List<String> ATTRIBUTES =
-            List.of("aggregate", "aggregate-id", "type", "version", "ordered", "channel", "available-at");
+    private static final List<String> ATTRIBUTES = List.of(
+            "aggregate",
+            "aggregate-id",
+            "type",
+            "version",
+            "ordered",
+            "channel",
+            "available-at",
+            "format",
+            "sensitive");
     private static final Pattern KEY =
             Pattern.compile(Pattern.quote(PREFIX) + "\"([^\"]+)\"\\.(" + String.join("|", ATTRIBUTES) + ")");
 

@@ -13,6 +13,8 @@
  *   <li>{@link org.eeoutbox.spi.PublishedArchive} receives published events before retention deletes them.
  * </ul>
  *
+ * <p>A {@link org.eeoutbox.spi.PayloadFormat} serves some classes or channels only, and is registered as a service.
+ *
  * <p>To support another broker, implement {@code BrokerBinding} of {@code org.eeoutbox.spi.broker}.
  *
  * <p>{@link org.eeoutbox.spi.OutboxStore} is the relay's view of the tables. Another implementation must pass the contract

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
@@ -55,6 +56,12 @@ public final class OutboxKafkaBinding implements BrokerBinding {
         Duration timeout = records.deliveryTimeout()
                 .plusMillis(channel.number("max.block.ms").orElse(60_000L))
                 .plus(KafkaPublisher.CHECK_INTERVAL);
+        Optional<String> serializer =
+                channel.value(ValueSerializer.ATTRIBUTE).filter(name -> !name.endsWith(".ByteArraySerializer"));
+        if (serializer.isPresent()) {
+            ValueSerializer.serializerClass(serializer.get(), channel.channel());
+            timeout = timeout.plus(SerializingStage.MAX_DELAY);
+        }
         return new OutboxKafkaChannel(records, timeout, partitionsByKey(channel));
     }
 

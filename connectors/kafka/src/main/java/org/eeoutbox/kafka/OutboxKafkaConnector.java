@@ -3,14 +3,18 @@ package org.eeoutbox.kafka;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.SendBatch;
 
 /** Publishes the outbox's events with a {@code KafkaProducer} per channel. Wiring needs no broker. Thread-safe. */
@@ -21,6 +25,7 @@ public class OutboxKafkaConnector implements OutgoingConnectorFactory {
     static final String NAME = "outbox-kafka";
 
     private final List<KafkaPublisher> publishers = new CopyOnWriteArrayList<>();
+    private final List<SerializingStage> stages = new CopyOnWriteArrayList<>();
 
     /** For the container. */
     public OutboxKafkaConnector() {}
@@ -28,17 +33,23 @@ public class OutboxKafkaConnector implements OutgoingConnectorFactory {
     /** Demand is unbounded, because the relay limits its sends in flight. */
     @Override
     public SubscriberBuilder<? extends Message<?>, Void> getSubscriberBuilder(Config config) {
-        KafkaPublisher publisher = new KafkaPublisher(ProducerSettings.of(config));
+        ProducerSettings settings = ProducerSettings.of(config);
+        KafkaPublisher publisher = new KafkaPublisher(settings);
         publishers.add(publisher);
-        return ReactiveStreams.<Message<?>>builder().forEach(message -> publish(publisher, message));
+        Config application = ConfigProvider.getConfig(ApplicationLoader.of(OutboxKafkaConnector.class));
+        Optional<SerializingStage> stage = ValueSerializer.factory(settings, application)
+                .map(factory -> new SerializingStage(settings.channel(), factory, publisher::publish));
+        stage.ifPresent(stages::add);
+        Consumer<SendBatch> first = stage.isPresent() ? stage.get()::publish : publisher::publish;
+        return ReactiveStreams.<Message<?>>builder().forEach(message -> publish(first, message));
     }
 
-    private static void publish(KafkaPublisher publisher, Message<?> message) {
+    private static void publish(Consumer<SendBatch> publisher, Message<?> message) {
         if (message.getPayload() instanceof SendBatch batch) {
-            publisher.publish(batch);
+            publisher.accept(batch);
             message.ack();
         } else if (message.getPayload() instanceof ProducerRecord) {
-            publisher.publish(new Single(message));
+            publisher.accept(new Single(message));
         } else {
             message.nack(new IllegalArgumentException(NAME
                     + " publishes only the outbox's events. Fire an @Outboxed event instead of using an emitter."));
@@ -47,6 +58,7 @@ public class OutboxKafkaConnector implements OutgoingConnectorFactory {
 
     @PreDestroy
     void close() {
+        stages.forEach(SerializingStage::close);
         publishers.forEach(KafkaPublisher::close);
     }
 

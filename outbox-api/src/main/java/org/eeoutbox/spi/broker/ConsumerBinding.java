@@ -109,4 +109,15 @@ public interface ConsumerBinding {
     default Optional<Map<String, String>> loopback(Settings outgoing) {
         return Optional.empty();
     }
+
+    /**
+     * Offers to run the channel's own deserializer outside the connector. Called, perhaps several times, for channels whose
+     * consumers take generated classes.
+     *
+     * @param incoming the channel, as the application has configured it
+     * @return empty, the default, if the channel has no such deserializer
+     */
+    default Optional<RecordDeserializer.Setup> deserializer(Settings incoming) {
+        return Optional.empty();
+    }
 }

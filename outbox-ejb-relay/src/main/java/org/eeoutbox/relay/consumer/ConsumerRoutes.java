@@ -11,6 +11,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,12 +21,14 @@ import org.eeoutbox.internal.ChannelProperties;
 import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.MessagingDefaults;
 import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.internal.Quantities;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.ConsumerBinding;
+import org.eeoutbox.spi.broker.RecordDeserializer;
 
 /** Decides where each channel's consumers get their events from. Channels without a route stay Reactive Messaging's. */
 public final class ConsumerRoutes {
@@ -47,6 +50,8 @@ public final class ConsumerRoutes {
             ServiceLoader.load(ConsumerBinding.class, ApplicationLoader.of(ConsumerRoutes.class)).stream()
                     .map(ServiceLoader.Provider::get)
                     .toList();
+    private final PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(ConsumerRoutes.class));
+    private final Map<String, RecordDeserializer.Setup> deserializers = new ConcurrentHashMap<>();
 
     /** Starts without routes. {@code isDirect} selects the connectors that Reactive Messaging does not wire. */
     public ConsumerRoutes(ConsumerDiscovery discovery, Config config, Predicate<String> isDirect) {
@@ -62,6 +67,7 @@ public final class ConsumerRoutes {
         }
         discovery.takeOver(routes.keySet(), this::isLocal, config);
         routes.keySet().forEach(channel -> consumerSettings.put(channel, readSettings(channel)));
+        subscriptions().keySet().forEach(channel -> findDeserializer(channel, ConsumerRoutes::noMaps));
         subscriptions().keySet().forEach(this::checkSubscription);
     }
 
@@ -80,6 +86,10 @@ public final class ConsumerRoutes {
             boolean raw = binding(incoming)
                     .filter(each -> each.deliversRawPayloads(settings(channel, incoming, ConsumerRoutes::noMaps)))
                     .isPresent();
+            // A method that takes a Message may depend on the connector's metadata.
+            raw |= discovery.methodsOf(channel).stream()
+                            .allMatch(each -> each.unsupported().isEmpty() && !each.takesMessage())
+                    && deserializer(channel, incoming, ConsumerRoutes::noMaps).isPresent();
             boolean direct = incoming.value("connector").filter(isDirect).isPresent()
                     && discovery.methodsOf(channel).stream()
                             .allMatch(each -> each.unsupported().isEmpty());
@@ -92,6 +102,19 @@ public final class ConsumerRoutes {
                             + "connector' is not set");
         }
         return ofOutbox ? Optional.of(Route.LOCAL) : Optional.empty();
+    }
+
+    /** Other channels keep their deserializer inside the connector, where it has always been. */
+    private Optional<RecordDeserializer.Setup> deserializer(
+            String channel, ChannelProperties given, Function<String, Map<String, Object>> maps) {
+        boolean applies = PayloadFormats.kafkaSerializer(channel, config).isPresent()
+                || discovery.methodsOf(channel).stream()
+                        .anyMatch(each -> each.unsupported().isEmpty()
+                                && formats.ofGenerated(ConsumerMethod.raw(each.payloadType()))
+                                        .isPresent());
+        return binding(given)
+                .filter(each -> applies)
+                .flatMap(each -> each.deserializer(settings(sourceName(channel), given, maps)));
     }
 
     private void checkSubscription(String channel) {
@@ -190,8 +213,19 @@ public final class ConsumerRoutes {
     /** Creates a dispatcher, once the deployment is valid. */
     public Dispatcher dispatcher(Instance<Object> beans) {
         Map<String, Dispatcher.Consumers> channels = new TreeMap<>();
-        consumerSettings.forEach((channel, each) ->
-                channels.put(channel, new Dispatcher.Consumers(each, isLocal(channel), discovery.consumers(channel))));
+        consumerSettings.forEach((channel, each) -> {
+            // Looked up late, since configuration maps may not have been read yet.
+            ChannelDeserializer deserializer = deserializers.containsKey(channel)
+                    ? new ChannelDeserializer(
+                            channel,
+                            () -> requireNonNull(deserializers.get(channel))
+                                    .factory()
+                                    .get())
+                    : null;
+            channels.put(
+                    channel,
+                    new Dispatcher.Consumers(each, isLocal(channel), discovery.consumers(channel), deserializer));
+        });
         return new Dispatcher(channels, discovery.firedClasses(), beans, config);
     }
 
@@ -202,6 +236,9 @@ public final class ConsumerRoutes {
             if (isLocal(channel)) {
                 (relaying ? ConsumerLog.ROUTE : ConsumerLog.NO_SOURCE).log(null, channel, "by local delivery");
             } else if (routes.containsKey(channel)) {
+                if (deserializers.containsKey(channel)) {
+                    findDeserializer(channel, maps);
+                }
                 ChannelProperties source = source(channel, maps);
                 defaults.put(source);
                 String from = "from '" + source.prefix() + "*'"
@@ -239,18 +276,30 @@ public final class ConsumerRoutes {
         return source(channel, ConsumerRoutes::noMaps);
     }
 
-    private ChannelProperties source(String channel, Function<String, Map<String, Object>> maps) {
-        String name = sourceName(channel);
+    private void findDeserializer(String channel, Function<String, Map<String, Object>> maps) {
+        deserializer(channel, given(channel, maps), maps).ifPresent(setup -> deserializers.put(channel, setup));
+    }
+
+    /** The incoming channel as the application has configured it, or as it follows from the outgoing one. */
+    private ChannelProperties given(String channel, Function<String, Map<String, Object>> maps) {
         ChannelProperties outgoing = outgoing(channel);
         Map<String, String> inherited = binding(outgoing)
                 .flatMap(each -> each.loopback(settings(channel, outgoing, maps)))
                 .orElse(Map.of());
-        ChannelProperties given = new ChannelProperties(config, MessagingKeys.incoming(name), Map.of(), inherited);
+        return new ChannelProperties(config, MessagingKeys.incoming(sourceName(channel)), Map.of(), inherited);
+    }
+
+    private ChannelProperties source(String channel, Function<String, Map<String, Object>> maps) {
+        String name = sourceName(channel);
+        ChannelProperties given = given(channel, maps);
         Map<String, String> defaults = binding(given)
                 .map(each ->
                         each.defaults(withConcurrency(channel, settings(name, given, maps)), discovery.group(channel)))
                 .orElse(Map.of());
-        return new ChannelProperties(config, given.prefix(), defaults, inherited);
+        Map<String, String> overrides = Optional.ofNullable(deserializers.get(channel))
+                .map(RecordDeserializer.Setup::overrides)
+                .orElse(Map.of());
+        return new ChannelProperties(config, given.prefix(), defaults, given.inherited(), overrides);
     }
 
     private ConsumerBinding.Settings withConcurrency(String channel, ConsumerBinding.Settings incoming) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import jakarta.enterprise.inject.Instance;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class Dispatcher {
 
     /** One channel's methods by consumer, in the order in which they are called. */
-    record Consumers(ConsumerSettings settings, boolean local, Map<String, List<ConsumerBean>> byName) {
+    record Consumers(
+            ConsumerSettings settings,
+            boolean local,
+            Map<String, List<ConsumerBean>> byName,
+            @Nullable ChannelDeserializer deserializer) {
 
         Stream<ConsumerBean> methods() {
             return byName.values().stream().flatMap(List::stream);
@@ -114,17 +119,20 @@ public final class Dispatcher {
         boolean idempotent = methods.stream()
                 .anyMatch(each -> each.consumer().idempotentName().isPresent());
         Envelope event;
+        Envelope deserialized;
         Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
         try {
             event = support.unwrap(received);
-            methods.forEach(
-                    each -> each.selector().select(event.metadata()).ifPresent(choice -> selected.put(each, choice)));
+            methods.forEach(each ->
+                    select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));
             if (selected.isEmpty()) {
                 checkUnknownType(all, consumer, event.metadata());
                 if (idempotent) {
                     support.skip(event.metadata(), consumer);
                 }
             }
+            // Before the call, whose timeout would blame the event for a slow registry.
+            deserialized = deserialize(all.deserializer(), event, selected.values());
         } catch (RuntimeException e) {
             if (idempotent && !(e instanceof OutboxOrderException)) {
                 support.failed(consumer);
@@ -134,13 +142,58 @@ public final class Dispatcher {
         List<Failure> failures = new ArrayList<>();
         selected.forEach((target, choice) -> {
             ConsumerMethod method = target.consumer();
-            Call call = new Call(channel, consumer, method.name(), event, new CallOutcome(method.method()));
+            Call call = new Call(
+                    channel,
+                    consumer,
+                    method.name(),
+                    takesBytes(choice) ? event : deserialized,
+                    new CallOutcome(method.method()));
             invoker.call(target, choice, call, observer).ifPresent(cause -> {
                 ConsumerLog.FAILED.limited(limiter, call.method(), cause, call.method(), call.eventId(), channel);
                 failures.add(new Failure(call.method(), cause));
             });
         });
         return failures.stream().findFirst();
+    }
+
+    /** A plain producer of Avro or Protobuf sends no event type, which is not needed where there is only one class. */
+    private Optional<EventSelector.Choice> select(ConsumerBean method, int methods, EventMetadata event) {
+        List<EventSelector.Choice> choices = method.selector().choices();
+        return methods == 1
+                        && choices.size() == 1
+                        && invoker.isGenerated(choices.get(0).javaType())
+                        && event.attribute("type").isEmpty()
+                ? Optional.of(choices.get(0))
+                : method.selector().select(event);
+    }
+
+    private Envelope deserialize(
+            @Nullable ChannelDeserializer deserializer, Envelope event, Collection<EventSelector.Choice> choices) {
+        return deserializer == null
+                        || choices.stream().allMatch(Dispatcher::takesBytes)
+                        || invoker.isEncrypted(event.metadata())
+                ? event
+                : deserializer.apply(event);
+    }
+
+    private static boolean takesBytes(EventSelector.Choice choice) {
+        return choice.javaType().equals(byte[].class);
+    }
+
+    /** Releases the channels' own deserializers, once no more events are delivered. */
+    public void closeDeserializers() {
+        channels.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.deserializer()))
+                .forEach(ChannelDeserializer::close);
+    }
+
+    /** How the first of a channel's methods that takes exactly this class selects its events. */
+    public Optional<EventSelector.Choice> choiceOf(String channel, Class<?> type) {
+        return Stream.ofNullable(channels.get(channel))
+                .flatMap(Consumers::methods)
+                .flatMap(each -> each.selector().choices().stream())
+                .filter(choice -> choice.javaType().equals(type))
+                .findFirst();
     }
 
     /** The first of a consumer's methods that takes an event. Throws if it selects by a type that the event lacks. */

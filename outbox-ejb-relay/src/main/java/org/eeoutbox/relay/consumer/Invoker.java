@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.ConsumerSupport;
 import org.eeoutbox.internal.CurrentDelivery;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.Upcaster;
@@ -26,6 +29,7 @@ final class Invoker {
     private final ConsumerSupport support;
     private final PayloadDecoder decoder;
     private final Redaction redaction;
+    private final PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(Invoker.class));
 
     Invoker(Instance<Object> beans, ConsumerSupport support, Config config) {
         this.requests = beans.select(RequestContextController.class);
@@ -37,7 +41,19 @@ final class Invoker {
                 .toList();
         this.redaction = new Redaction(protectors);
         this.decoder = new PayloadDecoder(
-                protectors, beans.select(Upcaster.class), custom.isUnsatisfied() ? support::fromJson : custom.get());
+                protectors,
+                beans.select(Upcaster.class),
+                formats,
+                custom.isUnsatisfied() ? support::fromJson : custom.get());
+    }
+
+    boolean isGenerated(Type type) {
+        return !formats.all().isEmpty()
+                && formats.ofGenerated(ConsumerMethod.raw(type)).isPresent();
+    }
+
+    boolean isEncrypted(EventMetadata event) {
+        return decoder.isEncrypted(event);
     }
 
     @Nullable

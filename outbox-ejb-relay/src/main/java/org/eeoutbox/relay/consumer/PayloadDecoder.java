@@ -11,6 +11,7 @@ import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.EventMetadata;
@@ -18,10 +19,13 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.Causes;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.FormatMismatchException;
 import org.eeoutbox.internal.LostStateException;
+import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.internal.ValueMismatchException;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.Upcaster;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +33,26 @@ import org.jspecify.annotations.Nullable;
 /** Decrypts, upcasts and deserializes payloads. Thread-safe. */
 final class PayloadDecoder {
 
+    private static final String JSON_ADVICE = "Compare the two; the class must be public, and concrete or sealed."
+            + " It and its parts must be plain records, or have a public or protected constructor without"
+            + " parameters, or one marked @JsonbCreator (with Jackson, @JsonCreator)."
+            + " Formats other than JSON need a PayloadDeserializer bean, or a PayloadFormat such as outbox-avro.";
+    private static final String FORMAT_ADVICE = "It is damaged, or its schema is incompatible with that of the class."
+            + " With Avro, a field that the producer lacks needs a default.";
+
     private record Step(String type, int fromVersion) {}
 
     private final List<PayloadProtector> protectors;
     private final Map<Step, Upcaster> upcasters = new HashMap<>();
     private final PayloadDeserializer deserializer;
+    private final PayloadFormats formats;
 
-    PayloadDecoder(List<PayloadProtector> protectors, Iterable<Upcaster> upcasters, PayloadDeserializer deserializer) {
+    PayloadDecoder(
+            List<PayloadProtector> protectors,
+            Iterable<Upcaster> upcasters,
+            PayloadFormats formats,
+            PayloadDeserializer deserializer) {
+        this.formats = formats;
         this.protectors = protectors;
         this.deserializer = deserializer;
         for (Upcaster each : upcasters) {
@@ -54,17 +71,38 @@ final class PayloadDecoder {
             if (payload == null || ConsumerMethod.raw(type).isInstance(payload)) {
                 return payload;
             }
+            Optional<PayloadFormat> generated = formats.ofGenerated(ConsumerMethod.raw(type));
+            if (generated.isPresent()) {
+                requireNotNewer(event.metadata(), version);
+                return parse(
+                        type, FORMAT_ADVICE, () -> generated.get().fromKafkaValue(payload, ConsumerMethod.raw(type)));
+            }
             throw new OutboxPayloadException(
                     "The connector delivered a " + payload.getClass().getName() + ", and the consumer takes "
                             + type.getTypeName() + ". Configure the channel to deliver bytes.");
         }
-        byte[] bytes = upcast(decrypt(received, event.metadata()), event.metadata(), version);
+        byte[] clear = decrypt(received, event.metadata());
+        Optional<PayloadFormat> format = type.equals(byte[].class) || type.equals(String.class)
+                ? Optional.empty()
+                : formats.forReading(event.metadata(), ConsumerMethod.raw(type));
+        if (format.isPresent()) {
+            // Upcasters convert JSON. A format reads earlier versions by its own rules.
+            requireNotNewer(event.metadata(), version);
+            return parse(type, FORMAT_ADVICE, () -> format.get().deserialize(clear, ConsumerMethod.raw(type)));
+        }
+        byte[] bytes = upcast(clear, event.metadata(), version);
         if (type.equals(byte[].class)) {
             return bytes.clone();
         }
         return type.equals(String.class)
                 ? new String(bytes, UTF_8)
-                : parse(type, () -> deserializer.deserialize(bytes, type));
+                : parse(type, JSON_ADVICE, () -> deserializer.deserialize(bytes, type));
+    }
+
+    boolean isEncrypted(EventMetadata event) {
+        String contentType = event.attribute("datacontenttype").orElse("");
+        return contentType.equalsIgnoreCase(AesGcmProtector.CONTENT_TYPE)
+                || protectors.stream().anyMatch(each -> each.contentType().equalsIgnoreCase(contentType));
     }
 
     private byte[] decrypt(byte[] payload, EventMetadata event) {
@@ -85,12 +123,8 @@ final class PayloadDecoder {
         if (version == 0 || event.version() == version) {
             return payload;
         }
-        String mismatch = "An event of type '" + event.type() + "' has version " + event.version()
-                + ", and the consumer reads version " + version;
-        if (event.version() > version) {
-            throw new OutboxPayloadException(mismatch + ". Upgrade the consumer.");
-        }
-        JsonObject json = parse(JsonObject.class, () -> {
+        requireNotNewer(event, version);
+        JsonObject json = parse(JsonObject.class, JSON_ADVICE, () -> {
             try (JsonReader reader = Json.createReader(new ByteArrayInputStream(payload))) {
                 return reader.readObject();
             }
@@ -98,29 +132,38 @@ final class PayloadDecoder {
         for (int from = event.version(); from < version; from++) {
             Upcaster upcaster = upcasters.get(new Step(event.type(), from));
             if (upcaster == null) {
-                throw new OutboxPayloadException(mismatch + ". Add an Upcaster bean from version " + from + ".");
+                throw new OutboxPayloadException(
+                        mismatch(event, version) + ". Add an Upcaster bean from version " + from + ".");
             }
             json = requireNonNull(upcaster.upcast(json), "An Upcaster returned null");
         }
         return json.toString().getBytes(UTF_8);
     }
 
+    private static void requireNotNewer(EventMetadata event, int version) {
+        if (version != 0 && event.version() > version) {
+            throw new OutboxPayloadException(mismatch(event, version) + ". Upgrade the consumer.");
+        }
+    }
+
+    private static String mismatch(EventMetadata event, int version) {
+        return "An event of type '" + event.type() + "' has version " + event.version()
+                + ", and the consumer reads version " + version;
+    }
+
     /** Drops the cause: parsers quote the payload, which must reach neither the log nor the error column. */
-    private static <T> T parse(Type type, Supplier<T> parser) {
+    private static <T> T parse(Type type, String advice, Supplier<T> parser) {
         try {
             return parser.get();
-        } catch (LostStateException | ValueMismatchException e) {
+        } catch (LostStateException | ValueMismatchException | FormatMismatchException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             String causes = Causes.of(e)
                     .map(cause -> cause.getClass().getSimpleName())
                     .distinct()
                     .collect(Collectors.joining(", "));
-            throw new OutboxPayloadException("The payload cannot be read as " + type.getTypeName() + " (" + causes
-                    + "). Compare the two; the class must be public, and concrete or sealed."
-                    + " It and its parts must be plain records, or have a public or protected constructor without"
-                    + " parameters, or one marked @JsonbCreator (with Jackson, @JsonCreator)."
-                    + " Formats other than JSON need a PayloadDeserializer bean.");
+            throw new OutboxPayloadException(
+                    "The payload cannot be read as " + type.getTypeName() + " (" + causes + "). " + advice);
         }
     }
 }

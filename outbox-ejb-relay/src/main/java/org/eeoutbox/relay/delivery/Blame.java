@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.Causes;
+import org.eeoutbox.internal.RegistryUnavailableException;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +21,11 @@ final class Blame {
 
     private Blame() {}
 
-    /** Whether the outbox's own data source has failed, which costs the event no attempt. */
+    /** Whether the outbox's own data source or the schema registry has failed, which costs the event no attempt. */
     static boolean isExcused(Throwable failure) {
-        return causes(failure).anyMatch(OutboxStoreException.class::isInstance);
+        return causes(failure)
+                .anyMatch(cause ->
+                        cause instanceof OutboxStoreException || cause instanceof RegistryUnavailableException);
     }
 
     /** Whether some database was unavailable, not necessarily ours. */

@@ -160,6 +160,7 @@ public final class DeliveryEngine {
         } finally {
             schedulers.values().forEach(CallScheduler::stop);
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
+            dispatcher.closeDeserializers();
         }
     }
 }

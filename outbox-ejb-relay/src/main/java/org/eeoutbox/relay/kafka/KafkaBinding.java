@@ -85,6 +85,11 @@ public final class KafkaBinding implements BrokerBinding {
         return connector.startsWith("outbox-");
     }
 
+    /** Whether a serializer or deserializer is not one of Kafka's own, which convert plain values. */
+    static boolean isCustom(String className) {
+        return !className.startsWith("org.apache.kafka.common.serialization.");
+    }
+
     private static boolean isSmallRye(ChannelAttributes channel) {
         return !isLiberty(channel) && !isOwn(channel.connector());
     }
@@ -102,7 +107,11 @@ public final class KafkaBinding implements BrokerBinding {
     public BoundChannel bind(ChannelAttributes configured) {
         boolean smallRye = isSmallRye(configured);
         ChannelAttributes channel = withMaps(configured);
-        channel.require("value.serializer", "", "payloads are bytes", BYTES);
+        if (!isOwn(channel.connector())
+                || !isCustom(channel.value("value.serializer").orElse(BYTES))) {
+            String reason = "payloads are bytes; a schema registry's serializer needs the connector outbox-kafka";
+            channel.require("value.serializer", "", reason, BYTES);
+        }
         channel.require("key.serializer", STRINGS, "keys are aggregate ids", STRINGS);
         // SmallRye overrides the client's default with 1, which silently switches idempotence off too.
         channel.require("acks", smallRye ? "1" : "all", "anything else loses acked events", "all", "-1");

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.spi.broker.ConsumerBinding;
 import org.eeoutbox.spi.broker.DestinationTemplate;
+import org.eeoutbox.spi.broker.RecordDeserializer;
 
 /** Configures the incoming channels of SmallRye's and Open Liberty's Kafka connectors. */
 public final class KafkaConsumerBinding implements ConsumerBinding {
@@ -21,7 +22,8 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
 
     /** What a producer and a consumer of one topic have in common. */
     private static final Pattern CONNECTION = Pattern.compile(
-            "topic|kafka-configuration|client\\.dns\\.lookup|(bootstrap|security|ssl|sasl|config|wildfly)\\..+");
+            "topic|kafka-configuration|client\\.dns\\.lookup|(bootstrap|security|ssl|sasl|config|wildfly)\\..+"
+                    + "|(apicurio|schema\\.registry|(basic|bearer)\\.auth)\\..+");
 
     /** For the service loader. */
     public KafkaConsumerBinding() {}
@@ -60,12 +62,28 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
     }
 
     @Override
+    public Optional<RecordDeserializer.Setup> deserializer(Settings incoming) {
+        Map<String, Object> properties = new HashMap<>(incoming.maps().apply("default-kafka-broker"));
+        properties.putAll(incoming.maps().apply(incoming.attributes().getOrDefault(MAP, incoming.name())));
+        properties.putAll(incoming.attributes());
+        return Optional.ofNullable(incoming.attributes().get(DESERIALIZER))
+                .filter(KafkaBinding::isCustom)
+                .map(name -> new RecordDeserializer.Setup(
+                        Map.of(DESERIALIZER, BYTES),
+                        KafkaRecordDeserializer.factory(incoming.name(), name, properties)));
+    }
+
+    @Override
     public Optional<Map<String, String>> loopback(Settings outgoing) {
         Map<String, String> incoming = new HashMap<>(outgoing.attributes());
         incoming.keySet().removeIf(CONNECTION.asMatchPredicate().negate());
         String connector = incomingConnector(outgoing.connector());
         incoming.put("connector", connector);
         incoming.putIfAbsent("topic", outgoing.name());
+        // Apicurio and Confluent both name their pairs like this.
+        Optional.ofNullable(outgoing.attributes().get("value.serializer"))
+                .filter(KafkaBinding::isCustom)
+                .ifPresent(name -> incoming.put(DESERIALIZER, name.replaceFirst("Serializer$", "Deserializer")));
         if (!outgoing.maps().apply(outgoing.name()).isEmpty()) {
             incoming.putIfAbsent(MAP, outgoing.name());
         }

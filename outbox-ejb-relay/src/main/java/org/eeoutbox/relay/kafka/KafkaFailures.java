@@ -23,6 +23,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedCompressionTypeException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** Classifies the producer's exceptions. Errors of a batch, a topic or the node's clock are never the event's. */
@@ -50,6 +51,9 @@ final class KafkaFailures {
     static Optional<Trouble> classify(Throwable failure) {
         if (failure instanceof RecordTooLargeException) {
             return Optional.of(Trouble.PERMANENT);
+        }
+        if (failure instanceof OutboxPayloadException) {
+            return Optional.of(Trouble.EVENT); // From the channel's serializer.
         }
         // When a batch fails validation, only the text distinguishes bad timestamps, bad records and their neighbours.
         String text = String.valueOf(failure.getMessage());

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.Envelope;
 import org.eeoutbox.internal.LostStateException;
+import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.internal.ValueMismatchException;
 import org.junit.jupiter.api.Test;
 
@@ -33,9 +34,10 @@ class PayloadDecoderTest {
     }
 
     private static void decode(RuntimeException failure) {
-        PayloadDecoder decoder = new PayloadDecoder(List.of(), List.of(), (payload, type) -> {
-            throw failure;
-        });
+        PayloadDecoder decoder =
+                new PayloadDecoder(List.of(), List.of(), new PayloadFormats(List.of()), (payload, type) -> {
+                    throw failure;
+                });
         decoder.decode(new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[0]), Object.class, 0);
     }
 }

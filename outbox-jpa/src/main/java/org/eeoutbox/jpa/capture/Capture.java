@@ -56,7 +56,7 @@ public class Capture implements Outbox {
     private RefusedEvents refusedEvents;
 
     @Inject
-    private Protection protection;
+    private Payloads payloads;
 
     @Inject
     private FiredTypes fired;
@@ -110,7 +110,7 @@ public class Capture implements Outbox {
     void fire(Object event, EventType type) {
         try {
             requireTransaction(type.type());
-            add(type.message(event, protection.serializerOf(event)));
+            add(payloads.message(type, event));
         } catch (OutboxException e) {
             throw refused(e);
         }

@@ -16,11 +16,13 @@ import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.Sensitive;
 import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.HostLoaders;
 import org.eeoutbox.internal.Log;
 import org.eeoutbox.internal.ModuleStart;
 import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
@@ -52,14 +54,17 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static Protection protection(HostModule host) {
+    static Payloads payloads(HostModule host) {
         Instance<PayloadSerializer> serializers = host.defaultBeans(PayloadSerializer.class);
         Instance<PayloadProtector> protectors = host.defaultBeans(PayloadProtector.class);
-        Config config = ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class));
-        return new Protection(
+        ClassLoader loader = ApplicationLoader.of(CaptureBeans.class);
+        Config config = ConfigProvider.getConfig(loader);
+        Protection protection = new Protection(
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
-                new ConfigReader(config).flag(PayloadInspector.STRICT_KEY, false));
+                new ConfigReader(config).flag(PayloadInspector.STRICT_KEY, false),
+                new MarkedContent(Sensitive.class, Payloads.sensitiveClasses(config)));
+        return new Payloads(protection, PayloadFormats.load(loader), config);
     }
 
     @Produces
@@ -160,10 +165,10 @@ public class CaptureBeans {
     }
 
     /** Sensitive content that nothing protects fails the start. */
-    void start(@Observes Startup startup, OutboxExtension extension, Protection protection) {
+    void start(@Observes Startup startup, OutboxExtension extension, Payloads payloads) {
         MarkedContent entities = new MarkedContent(Entity.class);
         extension.types().forEach(type -> {
-            protection.check(type.eventClass());
+            payloads.check(type);
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));
         });
     }

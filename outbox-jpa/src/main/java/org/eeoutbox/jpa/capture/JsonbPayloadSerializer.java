@@ -9,13 +9,20 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
+import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Utf8;
 
 /** JSON by JSON-B, in UTF-8: what JSON-B shows of a class by default, and the components of a record. */
 public final class JsonbPayloadSerializer implements PayloadSerializer {
+
+    private static final Map<String, String> FORMAT_MODULES = Map.of(
+            "org.apache.avro.specific.SpecificRecord", "outbox-avro", "com.google.protobuf.Message", "outbox-protobuf");
 
     private final Jsonb jsonb = jsonb();
 
@@ -42,6 +49,15 @@ public final class JsonbPayloadSerializer implements PayloadSerializer {
                     + event.getClass().getName() + " contains an unpaired surrogate, which UTF-8 cannot encode.");
         }
         return json.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public List<String> warnings(Class<?> eventClass) {
+        return EventClasses.hierarchy(eventClass).stream()
+                .flatMap(type -> Stream.ofNullable(FORMAT_MODULES.get(type.getName())))
+                .map(module -> "JSON-B cannot write the generated class " + eventClass.getName() + ". Add org.eeoutbox:"
+                        + module + " to the application.")
+                .toList();
     }
 
     /**

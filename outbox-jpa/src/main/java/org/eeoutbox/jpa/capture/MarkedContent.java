@@ -20,10 +20,17 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MarkedContent {
 
     private final Class<? extends Annotation> mark;
+    private final Set<String> classes;
     private final Map<Class<?>, Optional<String>> known = new ConcurrentHashMap<>();
 
     MarkedContent(Class<? extends Annotation> mark) {
+        this(mark, Set.of());
+    }
+
+    /** The named classes count as marked. */
+    MarkedContent(Class<? extends Annotation> mark, Set<String> classes) {
         this.mark = mark;
+        this.classes = classes;
     }
 
     /** The first such content of a class, as text for a message; empty if there is none. */
@@ -70,7 +77,7 @@ final class MarkedContent {
         if (type.isPrimitive() || type.getName().startsWith("java.")) {
             return null;
         }
-        if (isMarked(type)) {
+        if (isMarked(type) || classes.contains(type.getName())) {
             return type.getName();
         }
         try {

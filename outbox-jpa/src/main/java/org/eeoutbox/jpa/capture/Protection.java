@@ -3,11 +3,13 @@ package org.eeoutbox.jpa.capture;
 import jakarta.enterprise.context.ContextNotActiveException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -19,7 +21,9 @@ final class Protection {
 
     private final PayloadSerializer serializer;
     private final Optional<PayloadSerializer> protecting;
-    private final MarkedContent content = new MarkedContent(Sensitive.class);
+    private final MarkedContent content;
+    private final Optional<? extends PayloadProtector> protector;
+    private final boolean strict;
     private final PayloadInspector inspector;
 
     Protection(PayloadSerializer serializer, Optional<? extends PayloadProtector> protector) {
@@ -27,9 +31,38 @@ final class Protection {
     }
 
     Protection(PayloadSerializer serializer, Optional<? extends PayloadProtector> protector, boolean strict) {
+        this(serializer, protector, strict, new MarkedContent(Sensitive.class));
+    }
+
+    Protection(
+            PayloadSerializer serializer,
+            Optional<? extends PayloadProtector> protector,
+            boolean strict,
+            MarkedContent content) {
+        this.content = content;
+        this.protector = protector;
+        this.strict = strict;
         this.inspector = new PayloadInspector(serializer instanceof JsonbPayloadSerializer, strict);
         this.serializer = serializer;
         this.protecting = protector.map(found -> new Protecting(serializer, found));
+    }
+
+    /** The same protection for the payloads of a format. */
+    Protection with(PayloadFormat format) {
+        return new Protection(format, protector, strict, content);
+    }
+
+    /** The first sensitive content that a class declares. */
+    Optional<String> sensitiveContent(Class<?> eventClass) {
+        return generatedParts(eventClass).orElse(Set.of(eventClass)).stream()
+                .flatMap(part -> content.of(part).stream())
+                .findFirst();
+    }
+
+    private Optional<Set<Class<?>>> generatedParts(Class<?> eventClass) {
+        return serializer instanceof PayloadFormat format && format.isGenerated(eventClass)
+                ? Optional.of(format.parts(eventClass))
+                : Optional.empty();
     }
 
     /** Refuses a class of events at the start of the application. */
@@ -40,14 +73,15 @@ final class Protection {
         } catch (ContextNotActiveException e) {
             // A serializer with a narrower scope than the application's cannot be asked yet.
         }
-        content.of(eventClass).filter(found -> protecting.isEmpty()).ifPresent(found -> {
+        sensitiveContent(eventClass).filter(found -> protecting.isEmpty()).ifPresent(found -> {
             throw new OutboxConfigurationException(found + CURE);
         });
     }
 
     /** What an event is to be serialised by; its class may be one that nobody has seen at the start. */
     PayloadSerializer serializerOf(Object event) {
-        for (Class<?> part : inspector.classesOf(event)) {
+        Optional<Set<Class<?>>> generated = generatedParts(event.getClass());
+        for (Class<?> part : generated.isPresent() ? generated.get() : inspector.classesOf(event)) {
             Optional<String> found = content.of(part);
             if (found.isPresent()) {
                 return protecting.orElseThrow(() -> new OutboxPayloadException(found.get() + CURE));

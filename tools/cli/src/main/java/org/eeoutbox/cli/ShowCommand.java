@@ -1,12 +1,15 @@
 package org.eeoutbox.cli;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.OutboxOperations;
@@ -85,13 +88,25 @@ final class ShowCommand extends DatabaseCommand {
         if (payloadFile != null) {
             bytes.ifPresent(this::write);
         }
-        report.details(details.get(), parked, payload ? content : Optional.empty());
+        report.details(
+                details.get(), parked, payload ? content.map(found -> printable(found, report)) : Optional.empty());
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
                     "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");
             return Outboxctl.NOT_DONE;
         }
         return 0;
+    }
+
+    /** A table would alter a binary payload that happens to be valid UTF-8. JSON escapes it without loss. */
+    private static EventContent printable(EventContent content, Report report) {
+        return content.payload()
+                .filter(bytes -> report instanceof TableReport && BinaryPayloads.isBinary(content.contentType(), bytes))
+                .map(bytes -> new EventContent(
+                        content.contentType(),
+                        ("base64: " + Base64.getEncoder().encodeToString(bytes)).getBytes(StandardCharsets.US_ASCII),
+                        content.headers().orElse(null)))
+                .orElse(content);
     }
 
     private void write(byte[] bytes) {

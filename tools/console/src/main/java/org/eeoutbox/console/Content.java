@@ -3,6 +3,7 @@ package org.eeoutbox.console;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.spi.AesGcmProtector;
 
@@ -21,7 +22,8 @@ record Content(String contentType, String encoding, String payload, String heade
     static Content of(EventContent stored, boolean parked) {
         String type = stored.contentType();
         Optional<byte[]> bytes = stored.payload();
-        Optional<String> text = bytes.filter(any -> isTextual(type, parked))
+        Optional<String> text = bytes.filter(
+                        payload -> isTextual(type, parked) && !BinaryPayloads.isBinary(type, payload))
                 .flatMap(RequestReader::utf8)
                 .filter(CONTROL.asPredicate().negate());
         return new Content(

@@ -1,6 +1,6 @@
 package org.eeoutbox.testing.junit;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import jakarta.enterprise.inject.Instance;
 import java.time.Instant;
@@ -14,9 +14,12 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.consumer.EventSelector;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadSerializer;
 
 /** Converts between a test's event objects and messages, with the application's serializer, deserializer and keys. */
@@ -36,18 +39,24 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
     }
 
     OutboxMessage encode(String channel, Object event) {
-        EventSelector.Choice choice = selector(event.getClass()).choices().stream()
-                .filter(each -> each.javaType().equals(event.getClass()))
-                .findFirst()
-                .orElseThrow();
-        OutboxMessage.Builder message =
-                foreign(channel, requireNonNull(choice.type())).version(Math.max(1, choice.version()));
+        PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(EventCodec.class));
+        Class<?> eventClass = event.getClass();
+        // A consumer's generated class carries no event type, so the consuming method provides it.
+        EventSelector.Choice choice = formats.ofGenerated(eventClass)
+                .flatMap(generated -> dispatcher.choiceOf(channel, eventClass))
+                .orElseGet(() -> selector(eventClass).choices().stream()
+                        .filter(each -> each.javaType().equals(eventClass))
+                        .findFirst()
+                        .orElseThrow());
+        OutboxMessage.Builder message = foreign(channel, requireNonNullElse(choice.type(), eventClass.getName()))
+                .version(Math.max(1, choice.version()));
         Optional.ofNullable(choice.subtype()).ifPresent(subtype -> message.header(Outboxed.SUBTYPE_HEADER, subtype));
         Instance<PayloadSerializer> custom = beans.select(PayloadSerializer.class);
-        if (custom.isUnsatisfied()) {
+        Optional<PayloadFormat> format = formats.forWriting(eventClass, channel, config);
+        if (format.isEmpty() && custom.isUnsatisfied()) {
             return message.json(JsonbPayloadSerializer.jsonb().toJson(event)).build();
         }
-        PayloadSerializer serializer = custom.get();
+        PayloadSerializer serializer = format.isPresent() ? format.get() : custom.get();
         Optional.ofNullable(serializer.serialize(event)).ifPresent(message::payload);
         return message.contentType(serializer.contentType()).build();
     }

@@ -1,0 +1,106 @@
+package org.eeoutbox.kafka;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.RegistryClient;
+import org.eeoutbox.internal.RegistryUnavailableException;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.broker.SendAbortedException;
+import org.eeoutbox.spi.broker.SendBatch;
+
+/**
+ * Applies a channel's {@code value.serializer} to batches on their way to the publisher, in order and off the relay's threads.
+ * Only the records before a failed one go on, so nothing overtakes it. Thread-safe.
+ */
+final class SerializingStage implements AutoCloseable {
+
+    /** A batch waits for its turn for up to one timeout, and its own call may take another. */
+    static final Duration MAX_DELAY = RegistryClient.TIMEOUT.multipliedBy(2);
+
+    private final String channel;
+    private final RegistryClient<ValueSerializer> serializer;
+    private final Consumer<SendBatch> publisher;
+    private final ExecutorService thread;
+
+    SerializingStage(String channel, Supplier<ValueSerializer> factory, Consumer<SendBatch> publisher) {
+        this.channel = channel;
+        this.publisher = publisher;
+        this.serializer = new RegistryClient<>(
+                channel, factory, ApplicationLoader.of(SerializingStage.class), RegistryClient.TIMEOUT);
+        this.thread = Executors.newSingleThreadExecutor(task -> {
+            Thread created = new Thread(task, "outbox-serializer-" + channel);
+            created.setDaemon(true);
+            return created;
+        });
+    }
+
+    /** Never blocks. */
+    void publish(SendBatch batch) {
+        long queuedAt = System.nanoTime();
+        try {
+            thread.execute(() -> serialize(batch, queuedAt));
+        } catch (RejectedExecutionException e) {
+            nack(batch, 0, new IOException("The Kafka connector is closed."));
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The binding has created the records.
+    private void serialize(SendBatch batch, long queuedAt) {
+        List<ProducerRecord<String, byte[]>> stored = (List<ProducerRecord<String, byte[]>>) batch.messages();
+        List<ProducerRecord<String, byte[]>> serialized = new ArrayList<>(stored.size());
+        try {
+            if (System.nanoTime() - queuedAt > RegistryClient.TIMEOUT.toNanos()) {
+                throw new RegistryUnavailableException(channel, "it responds too slowly");
+            }
+            serializer.call(values -> {
+                stored.forEach(record -> serialized.add(values.apply(record)));
+                return serialized;
+            });
+        } catch (RegistryUnavailableException e) {
+            // The relay takes an IOException for an outage. A call that has timed out may still be filling the list.
+            nack(batch, 0, new IOException(e.getMessage()));
+            return;
+        } catch (OutboxException e) {
+            batch.nack(serialized.size(), e);
+            nack(batch, serialized.size() + 1, new SendAbortedException());
+        }
+        if (!serialized.isEmpty()) {
+            publisher.accept(new Prefix(batch, serialized));
+        }
+    }
+
+    private static void nack(SendBatch batch, int from, Throwable cause) {
+        for (int i = from; i < batch.messages().size(); i++) {
+            batch.nack(i, cause);
+        }
+    }
+
+    /** Batches that are still queued are nacked. */
+    @Override
+    public void close() {
+        thread.shutdown();
+        serializer.close();
+    }
+
+    /** The first records of a batch, under their own indexes. */
+    private record Prefix(SendBatch whole, List<?> messages) implements SendBatch {
+        @Override
+        public void ack(int index) {
+            whole.ack(index);
+        }
+
+        @Override
+        public void nack(int index, Throwable cause) {
+            whole.nack(index, cause);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package org.eeoutbox.protobuf;
+
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.FormatMismatchException;
+import org.eeoutbox.spi.PayloadFormat;
+import org.jspecify.annotations.Nullable;
+
+/** The format {@code protobuf}. A payload is the message in Protobuf's binary wire format. Thread-safe. */
+public final class ProtobufFormat implements PayloadFormat {
+
+    private final Map<Class<?>, Message> prototypes = new ConcurrentHashMap<>();
+
+    /** For the service loader. */
+    public ProtobufFormat() {}
+
+    @Override
+    public String name() {
+        return "protobuf";
+    }
+
+    @Override
+    public String contentType() {
+        return "application/protobuf";
+    }
+
+    @Override
+    public boolean supports(Class<?> type) {
+        return isGenerated(type);
+    }
+
+    @Override
+    public boolean isGenerated(Class<?> type) {
+        return Message.class.isAssignableFrom(type) && !type.isInterface() && type != DynamicMessage.class;
+    }
+
+    @Override
+    public byte[] serialize(Object event) {
+        Message message = (Message) event;
+        if (!message.isInitialized()) {
+            throw new OutboxPayloadException("An event of class "
+                    + event.getClass().getName()
+                    + " lacks required fields, so no consumer could read it. Set " + message.findInitializationErrors()
+                    + ".");
+        }
+        return message.toByteArray();
+    }
+
+    @Override
+    public Object deserialize(byte[] payload, Class<?> type) {
+        // No field has the number 0, and the wire formats of the registries begin with that byte.
+        if (payload.length > 0 && payload[0] == 0) {
+            throw new FormatMismatchException("The payload is not a plain Protobuf message. If a schema registry's"
+                    + " serializer has written it, set the incoming channel's 'value.deserializer'.");
+        }
+        try {
+            return prototype(type).getParserForType().parseFrom(payload);
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Object toKafkaValue(byte[] payload, @Nullable Class<?> type) {
+        if (type == null || !isGenerated(type)) {
+            throw new OutboxPayloadException(
+                    "A Kafka serializer needs the event's Protobuf class. Map that class to the"
+                            + " event's type and channel with 'outbox.event.\"<class>\".*'.");
+        }
+        return deserialize(payload, type);
+    }
+
+    @Override
+    public Object fromKafkaValue(Object value, Class<?> type) {
+        String expected = prototype(type).getDescriptorForType().getName();
+        if (value instanceof Message message
+                && message.getDescriptorForType().getName().equals(expected)) {
+            return deserialize(message.toByteArray(), type);
+        }
+        throw new FormatMismatchException("The deserializer has not returned a Protobuf message named " + expected
+                + ". Check the channel's 'value.deserializer', or select the consumer's events with @ConsumedEvent.");
+    }
+
+    private Message prototype(Class<?> type) {
+        return prototypes.computeIfAbsent(type, key -> {
+            try {
+                return (Message) key.getMethod("getDefaultInstance").invoke(null);
+            } catch (ReflectiveOperationException e) {
+                throw new OutboxConfigurationException(
+                        key.getName() + " has no default instance. Use a class that protoc has generated.", e);
+            }
+        });
+    }
+}

@@ -1,0 +1,88 @@
+package org.eeoutbox.jpa.capture;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.spi.MappedEvent;
+import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.PayloadFormat;
+import org.eeoutbox.spi.PayloadSerializer;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes each event in the format of its class or channel, and encrypted if it is sensitive. Thread-safe. */
+@NullMarked
+final class Payloads {
+
+    private record Formatted(PayloadFormat format, Protection protection) {}
+
+    private final Protection standard;
+    private final PayloadFormats formats;
+    private final Config config;
+    private final Map<Class<?>, Optional<Formatted>> byClass = new ConcurrentHashMap<>();
+
+    /** The protection is that of the application's serializer. */
+    Payloads(Protection standard, PayloadFormats formats, Config config) {
+        this.standard = standard;
+        this.formats = formats;
+        this.config = config;
+    }
+
+    /** The names of the classes that the configuration marks as sensitive. */
+    static Set<String> sensitiveClasses(Config config) {
+        return MappedEvent.all(config).stream()
+                .filter(mapped -> new ConfigReader(config).flag(mapped.key("sensitive"), false))
+                .map(MappedEvent::className)
+                .collect(Collectors.toSet());
+    }
+
+    /** Fails the deployment for a class whose events could not be stored or published. */
+    void check(EventType type) {
+        Optional<Formatted> formatted = formatted(type);
+        Protection protection = formatted.map(Formatted::protection).orElse(standard);
+        protection.check(type.eventClass());
+        if (PayloadFormats.kafkaSerializer(type.channel(), config).isEmpty()) {
+            return;
+        }
+        String conflict = "'" + MessagingKeys.channel(type.channel()) + "value.serializer' is set, but the event class "
+                + type.eventClass().getName();
+        if (formatted.isEmpty()) {
+            throw new OutboxConfigurationException(conflict + " has no format that a Kafka serializer takes. Use a"
+                    + " generated class with outbox-avro or outbox-protobuf, or another channel.");
+        }
+        if (protection.sensitiveContent(type.eventClass()).isPresent()) {
+            throw new OutboxConfigurationException(
+                    conflict + " is sensitive, and a Kafka serializer would publish it in"
+                            + " clear text. Give it a channel without a serializer.");
+        }
+    }
+
+    OutboxMessage message(EventType type, Object event) {
+        Formatted formatted = formats.all().isEmpty() ? null : formatted(type).orElse(null);
+        if (formatted == null) {
+            return type.message(event, standard.serializerOf(event));
+        }
+        PayloadSerializer serializer = formatted.protection().serializerOf(event);
+        OutboxMessage message = type.message(event, serializer);
+        return serializer instanceof PayloadFormat
+                ? message
+                : message.toBuilder()
+                        .header(
+                                PayloadFormats.CONTENT_TYPE_HEADER,
+                                formatted.format().contentType())
+                        .build();
+    }
+
+    private Optional<Formatted> formatted(EventType type) {
+        return byClass.computeIfAbsent(
+                type.eventClass(),
+                eventClass -> formats.forWriting(eventClass, type.channel(), config)
+                        .map(format -> new Formatted(format, standard.with(format))));
+    }
+}
