@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Marks the one component, field or no-argument method of an event class that holds the time at which to publish the event.
@@ -25,6 +26,7 @@ import java.lang.annotation.Target;
  * <p>A scheduled event has no sequence number, whatever {@link Outboxed#ordered()} says. It therefore does not hold up its
  * aggregate's later events, and its cancellation leaves no gap.
  */
+@NullMarked
 @Documented
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.RECORD_COMPONENT})
 @Retention(RetentionPolicy.RUNTIME)

@@ -89,7 +89,8 @@ final class CancelBenchmark {
                 }
             }
         }
-        System.out.printf(Locale.ROOT, "| p50, microseconds | %,d events | %,d events | ratio |%n|---|---|---|---|%n", FEW, MANY);
+        System.out.printf(
+                Locale.ROOT, "| p50, microseconds | %,d events | %,d events | ratio |%n|---|---|---|---|%n", FEW, MANY);
         double ratio = row("cancel and commit", few.cancelMicros, many.cancelMicros);
         row("relay's poll", few.pollMicros, many.pollMicros);
         return ratio;
@@ -101,7 +102,12 @@ final class CancelBenchmark {
             ratios.add(many.get(round) / few.get(round));
         }
         System.out.printf(
-                Locale.ROOT, "| %s | %.0f | %.0f | %s |%n", name, Spread.median(few), Spread.median(many), Spread.of(ratios));
+                Locale.ROOT,
+                "| %s | %.0f | %.0f | %s |%n",
+                name,
+                Spread.median(few),
+                Spread.median(many),
+                Spread.of(ratios));
         return Spread.median(ratios);
     }
 

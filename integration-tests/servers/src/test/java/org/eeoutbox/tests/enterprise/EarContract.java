@@ -124,9 +124,12 @@ abstract class EarContract extends EarFixture {
         deploy(
                 NAME,
                 example.local("")
-                        .module(Enterprise.CORE, core -> core.withClass("", Deadline.class).withClass("", Deadlines.class))
+                        .module(
+                                Enterprise.CORE,
+                                core -> core.withClass("", Deadline.class).withClass("", Deadlines.class))
                         .module("shop.war", war -> war.withClass("WEB-INF/classes/", DeadlineServlet.class)));
-        String waiting = "SELECT EXTRACT(YEAR FROM available_at AT TIME ZONE 'UTC') FROM outbox_waiting WHERE aggregateid = 'unpaid'";
+        String waiting =
+                "SELECT EXTRACT(YEAR FROM available_at AT TIME ZONE 'UTC') FROM outbox_waiting WHERE aggregateid = 'unpaid'";
 
         assertThat(post("shop/deadline?year=2998")).isEqualTo(200);
         assertThat(post("shop/deadline?year=2999")).isEqualTo(200);
@@ -134,7 +137,8 @@ abstract class EarContract extends EarFixture {
 
         assertThat(post("shop/deadline?year=2020&year=2999")).isEqualTo(200);
         awaitRows(waiting, 0);
-        assertThat(sql("SELECT id FROM outbox_published WHERE aggregateid = 'unpaid'")).hasSize(1);
+        assertThat(sql("SELECT id FROM outbox_published WHERE aggregateid = 'unpaid'"))
+                .hasSize(1);
     }
 
     @Test
