@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa;
 
+import org.eeoutbox.internal.SharedPayload;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -71,7 +72,7 @@ public class EventRow {
         this.sequence = sequence;
         this.contentType = message.contentType();
         this.headers = headers;
-        this.payload = message.payload().orElse(null);
+        this.payload = SharedPayload.of(message);
         this.occurredAt = occurredAt.atOffset(ZoneOffset.UTC);
     }
 

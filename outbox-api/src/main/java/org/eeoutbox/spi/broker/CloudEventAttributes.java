@@ -1,5 +1,7 @@
 package org.eeoutbox.spi.broker;
 
+import java.util.Optional;
+import org.eeoutbox.internal.SharedPayload;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -65,7 +67,7 @@ public final class CloudEventAttributes {
                 new TreeMap<>(message.headers()).toString(),
                 new TreeMap<>(message.extensions()).toString());
         content.update(envelope.getBytes(StandardCharsets.UTF_8));
-        message.payload().ifPresent(content::update);
+        Optional.ofNullable(SharedPayload.of(message)).ifPresent(content::update);
         return event.id() + "-" + Long.toHexString(content.getValue());
     }
 

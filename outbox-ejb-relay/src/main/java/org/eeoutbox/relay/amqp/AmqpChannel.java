@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.amqp;
 
+import org.eeoutbox.internal.SharedPayload;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -62,7 +63,7 @@ record AmqpChannel(ChannelAttributes channel, DestinationTemplate address, Durat
     @Override
     public Message message(OutboxEvent event, CloudEventAttributes cloudEvent) {
         OutboxMessage source = event.message();
-        byte[] payload = source.payload().orElse(null);
+        byte[] payload = SharedPayload.of(source);
         Map<String, Object> properties = new LinkedHashMap<>(source.headers());
         String prefix = format.jmsNames() ? "cloudEvents_" : "cloudEvents:";
         String alias = format.jmsNames() ? "cloudEvents:" : "cloudEvents_";

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.kafka;
 
+import org.eeoutbox.internal.SharedPayload;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -43,7 +44,7 @@ final class KafkaChannel implements BoundChannel {
     @Override
     public ProducerRecord<String, byte[]> message(OutboxEvent event, CloudEventAttributes cloudEvent) {
         OutboxMessage message = event.message();
-        byte[] payload = message.payload().orElse(null);
+        byte[] payload = SharedPayload.of(message);
         ProducerRecord<String, byte[]> kafkaRecord =
                 new ProducerRecord<>(destination(event), null, clock.timestamp(), message.aggregateId(), payload);
         Headers headers = kafkaRecord.headers();

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.capture;
 
+import org.eeoutbox.internal.SharedPayload;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import java.util.ArrayList;
@@ -166,7 +167,7 @@ final class EventWriter {
                 bind("?", message.contentType(), parameters),
                 bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
                 bind("?", Headers.toColumn(event.headers()), parameters),
-                bind("?", message.payload().orElse(null), parameters));
+                bind("?", SharedPayload.of(message), parameters));
     }
 
     /** A null is written into the text: providers do not know the type of a null parameter and guess wrong. */

@@ -28,7 +28,7 @@ public final class EventTable {
     /** The newest format of rows that this release understands. */
     static final int FORMAT = 1;
 
-    private static final String UNREADABLE = "unreadable";
+    
 
     /**
      * A row as it was read.
@@ -119,82 +119,7 @@ public final class EventTable {
                 : dialect.inShard(sql, shard, events);
     }
 
-    static Row read(Syntax dialect, ResultSet row, ShardId shard, BlockedAggregates blocked) throws SQLException {
-        OptionalLong sequence = optionalLong(row, "sequence");
-        Key aggregate = Key.of(row);
-        Block block = sequence.isEmpty() ? null : blocked.of(aggregate);
-        OptionalLong previous = block != null && block.isLeftOutBefore(sequence)
-                ? OptionalLong.of(block.previousSequence())
-                : optionalLong(row, "previous_sequence");
-        if (previous.isEmpty() && sequence.isPresent()) {
-            previous = OptionalLong.of(Sequences.predecessor(sequence.getAsLong()));
-        }
-        Optional<RowFault> fault = Optional.empty();
-        OutboxMessage message;
-        int format = row.getInt("format");
-        if (format > FORMAT) {
-            message = placeholder(row, shard.channel(), sequence.isPresent());
-            fault = Optional.of(new RowFault(true, "The row has format " + format + "; this release knows " + FORMAT));
-        } else {
-            try {
-                message = message(row, shard.channel(), sequence.isPresent());
-            } catch (OutboxException | IllegalArgumentException e) {
-                message = placeholder(row, shard.channel(), sequence.isPresent());
-                fault = Optional.of(new RowFault(false, e.getMessage()));
-            }
-        }
-        Instant occurredAt = dialect.instant(row, row.findColumn("occurred_at"));
-        OutboxEvent event = new OutboxEvent(
-                dialect.uuid(row, row.findColumn("id")),
-                message,
-                sequence,
-                previous,
-                occurredAt,
-                shard.shard(),
-                row.getLong("position"));
-        String reason = row.getString("reason");
-        Instant availableAt = reason == null ? null : dialect.instant(row, row.findColumn("available_at"));
-        return new Row(event, aggregate, row.getInt("attempts"), fault, reason, availableAt, block, false, null);
-    }
-
     public static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
-        OutboxMessage.Builder message = OutboxMessage.about(
-                        row.getString("aggregatetype"), row.getString("aggregateid"))
-                .type(row.getString("type"))
-                .version(row.getInt("schema_version"))
-                .contentType(row.getString("content_type"))
-                .channel(channel);
-        if (!ordered) {
-            message.unordered();
-        }
-        for (Map.Entry<String, String> header :
-                Headers.fromColumn(row.getString("headers")).entrySet()) {
-            message.header(header.getKey(), header.getValue());
-        }
-        byte[] payload = row.getBytes("payload");
-        if (payload != null) {
-            message.payload(payload);
-        }
-        return message.build();
-    }
-
-    /** Stands for an unreadable row until it is settled; what its columns say may be what nobody can read. */
-    private static OutboxMessage placeholder(ResultSet row, String channel, boolean ordered) throws SQLException {
-        try {
-            return placeholder(row.getString("aggregatetype"), row.getString("aggregateid"), channel, ordered);
-        } catch (OutboxException | IllegalArgumentException e) {
-            return placeholder(UNREADABLE, UNREADABLE, channel, ordered);
-        }
-    }
-
-    private static OutboxMessage placeholder(String type, String id, String channel, boolean ordered) {
-        OutboxMessage.Builder message =
-                OutboxMessage.about(type, id).type(UNREADABLE).channel(channel);
-        return (ordered ? message : message.unordered()).build();
-    }
-
-    private static OptionalLong optionalLong(ResultSet row, String column) throws SQLException {
-        long value = row.getLong(column);
-        return row.wasNull() ? OptionalLong.empty() : OptionalLong.of(value);
+        return RowReader.message(row, channel, ordered);
     }
 }

@@ -42,7 +42,7 @@ final class FairReader {
 
     /** The head is read last, so that its snapshot has all predecessors that lie below the scan. */
     Page<Row> events(Sql sql, Lock lock, BlockedAggregates blocked, int rows, long bytes) throws SQLException {
-        Sql.Mapper<Row> mapper = row -> EventTable.read(sql.syntax(), row, lock.shard(), blocked);
+        Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), lock.shard(), blocked);
         advance(sql, lock, blocked);
         List<Row> ahead =
                 scan != null && scan.hasReached(head) ? scan.read(sql, rows / 2, bytes / 2, mapper) : List.of();

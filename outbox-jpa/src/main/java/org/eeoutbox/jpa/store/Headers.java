@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.store;
 
+import jakarta.json.JsonReaderFactory;
+import jakarta.json.JsonBuilderFactory;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
@@ -13,6 +15,12 @@ import org.eeoutbox.OutboxStoreException;
 /** The headers of an event as one column: a JSON object of strings, or nothing. */
 public final class Headers {
 
+    /** {@code Json}'s static methods search the class path for a provider at every call. */
+    private static final class Factories {
+        static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
+        static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
+    }
+
     private Headers() {}
 
     /**
@@ -25,7 +33,7 @@ public final class Headers {
         if (headers.isEmpty()) {
             return null;
         }
-        JsonObjectBuilder json = Json.createObjectBuilder();
+        JsonObjectBuilder json = Factories.BUILDERS.createObjectBuilder();
         headers.forEach(json::add);
         return json.build().toString();
     }
@@ -36,7 +44,7 @@ public final class Headers {
         if (column == null) {
             return headers;
         }
-        try (JsonReader reader = Json.createReader(new StringReader(column))) {
+        try (JsonReader reader = Factories.READERS.createReader(new StringReader(column))) {
             for (Map.Entry<String, JsonValue> header : reader.readObject().entrySet()) {
                 headers.put(header.getKey(), ((JsonString) header.getValue()).getString());
             }

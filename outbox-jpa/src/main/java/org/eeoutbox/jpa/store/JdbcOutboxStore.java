@@ -305,7 +305,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         void readDue(Sql sql, Limits limits) throws SQLException {
             int most = (limits.rows() + 1) / 2;
             long mostBytes = limits.bytes() / 2;
-            Sql.Mapper<Row> mapper = row -> EventTable.read(sql.syntax(), row, shard, BlockedAggregates.NONE);
+            Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), shard, BlockedAggregates.NONE);
             reader().due(sql, shard, most, mostBytes, mapper).forEach(this::add);
             List<Row> resuming = rows.stream().filter(Row::isResuming).toList();
             ParkedEvents queues = new ParkedEvents(sql, schema.dialect(), shard);

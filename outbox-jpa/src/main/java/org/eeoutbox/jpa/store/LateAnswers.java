@@ -81,7 +81,7 @@ final class LateAnswers {
             throws SQLException {
         if (!rows.isEmpty()) {
             Where where = EventTable.select(sql, dialect, shard, rows);
-            Sql.Mapper<Row> mapper = row -> EventTable.read(dialect, row, shard, BlockedAggregates.NONE);
+            Sql.Mapper<Row> mapper = new RowReader(dialect, shard, BlockedAggregates.NONE);
             sql.list(mapper, READ + source.extra() + " FROM " + source.table() + where.text(), where.parameters())
                     .forEach(row -> into.put(row.event().id(), row));
         }

@@ -1,0 +1,163 @@
+package org.eeoutbox.jpa.store;
+
+import static java.util.Objects.requireNonNull;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.Sequences;
+import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.store.BlockedAggregates.Block;
+import org.eeoutbox.jpa.store.BlockedAggregates.Key;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.spi.OutboxStore.RowFault;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of one shard from any event table. Looks up the columns once per result. Not thread-safe. */
+@NullMarked
+final class RowReader implements Sql.Mapper<Row> {
+
+    private static final String UNREADABLE = "unreadable";
+
+    private final Syntax syntax;
+    private final ShardId shard;
+    private final BlockedAggregates blocked;
+
+    private @Nullable Columns known;
+
+    RowReader(Syntax syntax, ShardId shard, BlockedAggregates blocked) {
+        this.syntax = syntax;
+        this.shard = shard;
+        this.blocked = blocked;
+    }
+
+    @Override
+    public Row map(ResultSet row) throws SQLException {
+        Columns at = known != null && known.result == row ? known : new Columns(row);
+        known = at;
+
+        OptionalLong sequence = optionalLong(row, at.sequence);
+        Key aggregate = new Key(row.getString(at.aggregateType), row.getString(at.aggregateId));
+        Block block = sequence.isEmpty() ? null : blocked.of(aggregate);
+        OptionalLong previous = block != null && block.isLeftOutBefore(sequence)
+                ? OptionalLong.of(block.previousSequence())
+                : optionalLong(row, at.previousSequence);
+        if (previous.isEmpty() && sequence.isPresent()) {
+            previous = OptionalLong.of(Sequences.predecessor(sequence.getAsLong()));
+        }
+
+        RowFault fault = null;
+        OutboxMessage message;
+        int format = row.getInt(at.format);
+        if (format > EventTable.FORMAT) {
+            message = placeholder(aggregate, sequence.isPresent());
+            fault = new RowFault(true, "The row has format " + format + "; this release knows " + EventTable.FORMAT);
+        } else {
+            try {
+                message = message(row, at.content, builder(aggregate, shard.channel(), sequence.isPresent()));
+            } catch (OutboxException | IllegalArgumentException e) {
+                message = placeholder(aggregate, sequence.isPresent());
+                fault = new RowFault(false, String.valueOf(e.getMessage()));
+            }
+        }
+
+        OutboxEvent event = new OutboxEvent(
+                syntax.uuid(row, at.id),
+                message,
+                sequence,
+                previous,
+                requireNonNull(syntax.instant(row, at.occurredAt)),
+                shard.shard(),
+                row.getLong(at.position));
+        String reason = row.getString(at.reason);
+        Instant availableAt = reason == null ? null : syntax.instant(row, row.findColumn("available_at"));
+        return new Row(event, aggregate, row.getInt(at.attempts), Optional.ofNullable(fault), reason, availableAt, block, false, null);
+    }
+
+    static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
+        return message(row, new ContentColumns(row), builder(Key.of(row), channel, ordered));
+    }
+
+    private static OutboxMessage message(ResultSet row, ContentColumns at, OutboxMessage.Builder message) throws SQLException {
+        message.type(row.getString(at.type)).version(row.getInt(at.version)).contentType(row.getString(at.contentType));
+        String headers = row.getString(at.headers);
+        if (headers != null) {
+            Headers.fromColumn(headers).forEach(message::header);
+        }
+        SharedPayload.set(message, row.getBytes(at.payload));
+        return message.build();
+    }
+
+    /** Stands for an unreadable row until it is settled. Its aggregate may be what is unreadable. */
+    private OutboxMessage placeholder(Key aggregate, boolean ordered) {
+        try {
+            return builder(aggregate, shard.channel(), ordered).type(UNREADABLE).build();
+        } catch (OutboxException | IllegalArgumentException e) {
+            return builder(new Key(UNREADABLE, UNREADABLE), shard.channel(), ordered).type(UNREADABLE).build();
+        }
+    }
+
+    private static OutboxMessage.Builder builder(Key aggregate, String channel, boolean ordered) {
+        OutboxMessage.Builder message = OutboxMessage.about(aggregate.type(), aggregate.id()).channel(channel);
+        return ordered ? message : message.unordered();
+    }
+
+    private static OptionalLong optionalLong(ResultSet row, int column) throws SQLException {
+        long value = row.getLong(column);
+        return row.wasNull() ? OptionalLong.empty() : OptionalLong.of(value);
+    }
+
+    private static final class Columns {
+        final ResultSet result;
+        final ContentColumns content;
+        final int position;
+        final int id;
+        final int aggregateType;
+        final int aggregateId;
+        final int sequence;
+        final int previousSequence;
+        final int occurredAt;
+        final int format;
+        final int attempts;
+        final int reason;
+
+        Columns(ResultSet result) throws SQLException {
+            this.result = result;
+            content = new ContentColumns(result);
+            position = result.findColumn("position");
+            id = result.findColumn("id");
+            aggregateType = result.findColumn("aggregatetype");
+            aggregateId = result.findColumn("aggregateid");
+            sequence = result.findColumn("sequence");
+            previousSequence = result.findColumn("previous_sequence");
+            occurredAt = result.findColumn("occurred_at");
+            format = result.findColumn("format");
+            attempts = result.findColumn("attempts");
+            reason = result.findColumn("reason");
+        }
+    }
+
+    private static final class ContentColumns {
+        final int type;
+        final int version;
+        final int contentType;
+        final int headers;
+        final int payload;
+
+        ContentColumns(ResultSet result) throws SQLException {
+            type = result.findColumn("type");
+            version = result.findColumn("schema_version");
+            contentType = result.findColumn("content_type");
+            headers = result.findColumn("headers");
+            payload = result.findColumn("payload");
+        }
+    }
+}
