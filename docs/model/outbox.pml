@@ -65,6 +65,7 @@ c_decl {
 #define COUNTER_NOT_LOCKED    14 /* writers of one aggregate do not wait for each other */
 #define OLDER_REPLACES_LEFT   15 /* an event that fails takes the place of a later one that was left out */
 #define NO_STOP_AT_ERROR      16 /* a pipeline continues after one of its events has failed */
+#define AHEAD_OF_ACK          17 /* a claim removes the row of an event that is merely sent */
 
 byte mutant;     /* 0: the protocol as it is */
 bool skipping;   /* the channel's policy: leave an event out that was given up, instead of holding its aggregate */
@@ -107,6 +108,7 @@ typedef Relay {
 	byte open;      /* Batch: events of the chains without an answer, sent or not */
 	byte heads;     /* those of them that nothing stands before: the ones that may be on their way */
 	byte confirmed; /* Batch.published, unsettled */
+	byte ahead;     /* JdbcClaim.settledAhead: deleted by the claim's open transaction, which holds their row locks */
 	byte failed;    /* Batch.failed, unsettled */
 	byte hopeless;  /* of these, the given up ones */
 	byte parked;    /* JdbcClaim.parked */
@@ -521,6 +523,7 @@ inline close(r, kept)
 {
 	ME.phase = LATE;
 	ME.parked = 0;
+	ME.ahead = 0;
 	ME.open = kept;
 	if :: ME.piped -> findHeads(r) :: else -> ME.heads = kept fi;
 	tidy(r)
@@ -540,6 +543,23 @@ inline databaseCrash()
 	outages--;
 	lock = 0
 }
+
+/* What the claim has settled ahead comes before everything else of its settlement. */
+inline commitAhead(r)
+{
+	for (i : 0 .. MOST - 1) {
+		if
+		:: ME.ahead & BIT(i) ->
+			unconfirmed = unconfirmed || !(delivered & BIT(i));
+			assert(!unconfirmed);
+			if :: place[i] == EVENT -> place[i] = PUBLISHED :: else fi
+		:: else
+		fi
+	}
+}
+
+/* A late settlement waits for rows that the shard's holder has deleted. */
+#define ROW_LOCKED (lock != 0 && (relay[lock - 1].ahead & ME.confirmed) != 0)
 
 /* Transitions.needsLock */
 #define NEEDS_LOCK (ME.failed != 0 || (ME.confirmed & (ME.waits | ME.afterLeft)) != 0)
@@ -571,6 +591,12 @@ end:
 	:: d_step { (ME.heads & BIT(e)) && failures > 0 && !(strays & BIT(e)) -> fail(r, e, ATTEMPT, 1) }
 	ANSWER(0) ANSWER(1) ANSWER(2) ANSWER(3) ANSWER(4)
 
+	/* Batch.settleAheadIn: the rows of acked events are deleted while the rest of the pipeline is in flight. */
+#define AHEAD ((ME.confirmed | (mutant == AHEAD_OF_ACK -> ME.open : 0)) & ~ME.waits & ~ME.afterLeft)
+	:: d_step { ME.phase == CLAIM && lock == r + 1 && ME.piped && (AHEAD & ~ME.ahead) != 0 ->
+		ME.ahead = AHEAD;
+		printf("relay %d settles ahead: %x\n", r, ME.ahead) }
+
 #define MAY_BE_SENT(e) if :: (ME.heads & BIT(e)) -> kept = kept | BIT(e) :: true fi;
 #define CHOOSE_SENT if :: ME.piped -> kept = ME.open \
 	:: else -> MAY_BE_SENT(0) MAY_BE_SENT(1) MAY_BE_SENT(2) MAY_BE_SENT(3) MAY_BE_SENT(4) fi; skip;
@@ -589,12 +615,12 @@ end:
 			:: mutant == SETTLE_BEFORE_ACK -> ME.confirmed = ME.confirmed | kept; kept = 0
 			:: else
 			fi;
-			apply(r); outcomeSettled(r); lock = 0; close(r, kept); kept = 0 }
+			commitAhead(r); apply(r); outcomeSettled(r); lock = 0; close(r, kept); kept = 0 }
 		/* The commit's answer is lost: SendLedger settles the same outcome once more. */
 		:: d_step { stalls > 0 && (ME.confirmed | ME.failed) != 0 ->
 			stalls--;
 			printf("relay %d settles and does not know it\n", r);
-			apply(r); lock = 0; close(r, kept); kept = 0 }
+			commitAhead(r); apply(r); lock = 0; close(r, kept); kept = 0 }
 		:: d_step { outages > 0 ->
 			printf("relay %d settles, and the database loses it\n", r);
 			databaseCrash(); outcomeSettled(r); close(r, kept); kept = 0 }
@@ -604,13 +630,13 @@ end:
 	   goes on to send then, the code mostly does not (Batch.maySend). */
 	:: d_step { ME.phase == CLAIM && lock == r + 1 && stalls > 0 ->
 		printf("relay %d loses the lock\n", r);
-		stalls--; lock = 0 }
+		stalls--; lock = 0; ME.ahead = 0 }
 	:: atomic { ME.phase == CLAIM && lock != r + 1 ->
 		CHOOSE_SENT
 		d_step { printf("relay %d finds its claim ended; unanswered %x\n", r, kept); close(r, kept); kept = 0 } }
 
 	/* SendLedger.settle, JdbcOutboxStore.settle: a transaction of its own. */
-	:: d_step { ME.phase == LATE && (ME.confirmed | ME.failed) != 0 &&
+	:: d_step { ME.phase == LATE && (ME.confirmed | ME.failed) != 0 && !ROW_LOCKED &&
 			(!NEEDS_LOCK || lock == 0 || mutant == LATE_WITHOUT_LOCK) ->
 		printf("relay %d settles late: published %x, failed %x\n", r, ME.confirmed, ME.failed);
 		apply(r); outcomeSettled(r); tidy(r) }

@@ -1,5 +1,6 @@
 package org.eeoutbox.bench;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,11 @@ final class TimedStore implements OutboxStore {
         @Override
         public boolean more() {
             return claim.more();
+        }
+
+        @Override
+        public void settleAhead(Collection<Claimed> acked) {
+            claim.settleAhead(acked);
         }
 
         @Override

@@ -225,6 +225,14 @@ public interface OutboxStore {
         boolean more();
 
         /**
+         * Lets the store begin to settle acked events while others of the claim still await their acks. Nothing of that is
+         * visible before the transaction ends. If the claim is closed instead of settled, these events may or may not stay.
+         *
+         * @param acked events that {@link #settle} will get as published; with a successor always its predecessors
+         */
+        default void settleAhead(Collection<Claimed> acked) {}
+
+        /**
          * Takes published events out of the outbox, records failures, parks events behind failed ones, and ends the
          * claim.
          *

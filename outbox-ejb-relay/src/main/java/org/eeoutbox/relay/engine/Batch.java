@@ -33,6 +33,9 @@ final class Batch {
     /** Acks that are merely slow arrive sooner. */
     private static final long LINGER_NANOS = 1_000_000_000;
 
+    /** Fewer acked events are not worth a statement of their own. */
+    static final int MIN_AHEAD = 128;
+
     final Shard shard;
 
     final ReadySends ready = new ReadySends();
@@ -45,6 +48,9 @@ final class Batch {
 
     private final int[] counts = new int[SendState.values().length];
     private final List<Failed> failures = new ArrayList<>();
+
+    /** The acked events of a pipelined claim that the store has not been told of, in the order of their acks. */
+    private final List<Claimed> newlyAcked = new ArrayList<>();
 
     /** In the order in which they left the queue. Once the claim has ended, it is replaced and never modified. */
     private volatile List<Send> sends = new ArrayList<>();
@@ -111,6 +117,9 @@ final class Batch {
         SendState previous = send.advance(next);
         counts[previous.ordinal()]--;
         counts[next.ordinal()]++;
+        if (next == SendState.ACKED && pipelined && phase == Phase.CLAIMED) {
+            newlyAcked.add(send.claimed);
+        }
         if (previous == SendState.QUEUED) {
             sends.add(send);
             bytesInFlight += send.event.message().payloadSize();
@@ -158,6 +167,19 @@ final class Batch {
         return new Outcome(acked, List.copyOf(failures));
     }
 
+    /**
+     * Lets the database work on the acked events while the broker works on the others, and returns whether there were enough.
+     * Only for a pipeline: otherwise each aggregate's next send would wait for the statement.
+     */
+    boolean settleAheadIn(Claim claim) {
+        if (newlyAcked.size() < MIN_AHEAD) {
+            return false;
+        }
+        claim.settleAhead(List.copyOf(newlyAcked));
+        newlyAcked.clear();
+        return true;
+    }
+
     /** Writes the outcome in the claim's transaction and returns how many of the acked rows were still there. */
     int settleIn(Claim claim, List<Failed> reservations) {
         moreRows = claim.more();
@@ -198,6 +220,7 @@ final class Batch {
     void endClaim(long now) {
         phase = Phase.LINGERING;
         ready.clear();
+        newlyAcked.clear();
         settleAt = now;
         reservedAt = now;
         sends.forEach(send -> send.successor = null);

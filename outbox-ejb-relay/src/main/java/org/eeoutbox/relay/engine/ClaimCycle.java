@@ -108,6 +108,7 @@ final class ClaimCycle {
             sender.receive();
             transaction.batches().forEach(sender::sendReady);
             transaction.settle(batch -> !batch.isBusy());
+            transaction.settleAhead();
             long now = now();
             if (sender.acks() != acks) {
                 acks = sender.acks();

@@ -20,6 +20,8 @@ final class ClaimTransaction implements AutoCloseable {
     private final Map<Batch, Claim> open = new LinkedHashMap<>();
     private final Map<Batch, Integer> settledRows = new LinkedHashMap<>();
 
+    private boolean settledAhead;
+
     ClaimTransaction(RelayContext relay, Reservations reservations) {
         this.reservations = reservations;
         this.relay = relay;
@@ -49,12 +51,17 @@ final class ClaimTransaction implements AutoCloseable {
         }
     }
 
+    /** Writes the acks of claims that still await others. */
+    void settleAhead() {
+        open.forEach((batch, claim) -> settledAhead |= batch.settleAheadIn(claim));
+    }
+
     List<Batch> batches() {
         return batches;
     }
 
     boolean hasSettled() {
-        return !settledRows.isEmpty();
+        return settledAhead || !settledRows.isEmpty();
     }
 
     boolean isBusy() {

@@ -69,6 +69,11 @@ public final class EventTable {
                     && block.sequence() < event.sequence().orElseThrow();
         }
 
+        /** It is in outbox_event, and outbox_blocked has nothing on its aggregate. */
+        boolean isPlain() {
+            return reason == null && block == null;
+        }
+
         boolean isWaiting() {
             return reason != null;
         }

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.store;
 
+import java.util.IdentityHashMap;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -280,6 +281,8 @@ public final class JdbcOutboxStore implements OutboxStore {
         private final List<Row> rows = new ArrayList<>();
         private final List<OutboxEvent> parked = new ArrayList<>();
         private final Map<BlockedAggregates.Key, UUID> last = new HashMap<>();
+        private final Set<Claimed> settledAhead = Collections.newSetFromMap(new IdentityHashMap<>());
+        private int found;
         private long bytes;
         private boolean more;
         private boolean ended;
@@ -357,19 +360,32 @@ public final class JdbcOutboxStore implements OutboxStore {
             return more;
         }
 
+        /** Only rows that change no block: the others must be settled in order with the claim's failures. */
+        @Override
+        public void settleAhead(Collection<Claimed> acked) {
+            requireOpen();
+            List<Claimed> plain = acked.stream().filter(each -> ((Row) each).isPlain()).toList();
+            write(Outcome.published(plain), List.of());
+            settledAhead.addAll(plain);
+        }
+
         @Override
         public int settle(Outcome outcome) {
             requireOpen();
             part();
-            String what = "settle events of " + shard;
-            int settled = outcome.isEmpty() && parked.isEmpty()
-                    ? 0
-                    : transaction.change(
-                            what,
-                            sql -> new Transitions(sql, schema.dialect(), shard)
-                                    .settle(outcome, parked, policy.keeps(sql, shard.channel())));
-            transaction.endUnlessClaimed(what);
-            return settled;
+            List<Claimed> rest = outcome.published().stream().filter(each -> !settledAhead.contains(each)).toList();
+            write(new Outcome(rest, outcome.failed()), parked);
+            transaction.endUnlessClaimed("settle events of " + shard);
+            return found;
+        }
+
+        private void write(Outcome outcome, List<OutboxEvent> toPark) {
+            if (!outcome.isEmpty() || !toPark.isEmpty()) {
+                found += transaction.change(
+                        "settle events of " + shard,
+                        sql -> new Transitions(sql, schema.dialect(), shard)
+                                .settle(outcome, toPark, policy.keeps(sql, shard.channel())));
+            }
         }
 
         @Override
