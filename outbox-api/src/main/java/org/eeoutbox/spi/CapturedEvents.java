@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /**
  * The events that one transaction has captured. Fired as a synchronous CDI event inside the transaction, once, when
- * its first outbox event is captured; a relay observes it {@code AFTER_SUCCESS} and knows where to look.
+ * its first outbox event is captured; an {@code AFTER_SUCCESS} observer finds them complete.
  */
 public interface CapturedEvents {
 

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.ejb;
 
+import org.eeoutbox.internal.CommittedEvents;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
@@ -26,7 +27,8 @@ class CommitSignal {
         throttle = newThrottle;
     }
 
-    void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) CapturedEvents captured) {
+    void committed(@Observes CommittedEvents committed) {
+ CapturedEvents captured = committed.captured();
         AdaptiveThrottle adapting = throttle;
         if (adapting != null) {
             captured.commitTime().ifPresent(time -> adapting.committed(time.toNanos(), captured.count()));

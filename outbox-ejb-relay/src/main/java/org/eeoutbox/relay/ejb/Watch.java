@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.ejb;
 
+import org.eeoutbox.internal.CommittedEvents;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
@@ -213,7 +214,8 @@ class Watch implements RelayStatus {
         }
     }
 
-    void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) CapturedEvents captured) {
+    void committed(@Observes CommittedEvents committed) {
+ CapturedEvents captured = committed.captured();
         RelayMetrics counting = metrics;
         // In an EAR those of another outbox come here too.
         if (counting != null && captured.getClass().getClassLoader() == Watch.class.getClassLoader()) {

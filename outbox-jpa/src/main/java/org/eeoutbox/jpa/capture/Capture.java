@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.capture;
 
+import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.CommittedEvents;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -42,6 +44,9 @@ public class Capture implements Outbox {
 
     @Inject
     private Event<CapturedEvents> captured;
+
+    @Inject
+    private Event<CommittedEvents> committed;
 
     @Inject
     private CaptureConfig config;
@@ -176,7 +181,7 @@ public class Capture implements Outbox {
                 // transaction completes.
                 em.isJoinedToTransaction();
                 registry.putResource(KEY, begun);
-                begun.register(() -> captured.fire(begun));
+                begun.register(() -> captured.fire(begun), () -> announce(begun));
             } catch (IllegalStateException e) {
                 throw new OutboxTransactionRequiredException(
                         "An event was fired in a transaction that is no longer active: " + e.getMessage()
@@ -186,6 +191,15 @@ public class Capture implements Outbox {
             current = begun;
         }
         return current;
+    }
+
+    /** The transaction has committed whatever happens here, and the relay's next poll finds its events. */
+    private void announce(CapturedEvents events) {
+        try {
+            committed.fire(new CommittedEvents(events));
+        } catch (RuntimeException e) {
+            Log.named("org.eeoutbox.capture").log(System.Logger.Level.DEBUG, "Could not wake the relay.", e);
+        }
     }
 
     private EventWriter writer(TransactionSql sql) {

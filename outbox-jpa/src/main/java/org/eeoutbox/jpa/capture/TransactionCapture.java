@@ -38,6 +38,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     private final EntityManager em;
     private final Function<TransactionSql, EventWriter> writer;
     private final TransactionSynchronizationRegistry registry;
+    private Runnable afterCommit = () -> {};
     private int written;
     private boolean busy;
     private boolean ended;
@@ -56,7 +57,8 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     /**
      * Registers both steps. Some servers run a step at once if the transaction is ending already; the net comes later.
      */
-    void register(Runnable earlyStep) {
+    void register(Runnable earlyStep, Runnable afterCommit) {
+ this.afterCommit = afterCommit;
         ended = true;
         registry.registerInterposedSynchronization(this);
         ended = false;
@@ -165,6 +167,9 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     @Override
     public void afterCompletion(int status) {
         ended = true;
+        if (status == Status.STATUS_COMMITTED) {
+            afterCommit.run();
+        }
     }
 
     /** Without the message of the cause: a driver may quote the row, and so the payload, in it. */

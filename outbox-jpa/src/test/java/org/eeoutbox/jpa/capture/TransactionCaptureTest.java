@@ -23,7 +23,7 @@ class TransactionCaptureTest {
         List<String> calls = new ArrayList<>();
         TransactionCapture capture =
                 new TransactionCapture(em, sql -> null, proxy(TransactionSynchronizationRegistry.class, calls::add));
-        capture.register(() -> {});
+        capture.register(() -> {}, () -> {});
         capture.early();
         assertThat(calls).contains("setRollbackOnly");
         assertThatThrownBy(capture::beforeCompletion).hasCause(error);
