@@ -8,7 +8,9 @@ public enum Kind {
     ENTITY_ORDERED("one ordered event, `entity`", "ordered", 1, PERSIST),
     UNORDERED("one unordered event, `sql`", "unordered", 1, PERSIST),
     ORDERED("one ordered event, `sql`", "ordered", 1, PERSIST),
-    TEN_UNORDERED("ten unordered events", "unordered", 10, UNORDERED),
+    ORDER_BY_HAND("an order with a hand-written `em.persist`", "order-by-hand", 1, null),
+    ORDER("an order with one ordered event", "order", 1, ORDER_BY_HAND),
+ TEN_UNORDERED("ten unordered events", "unordered", 10, UNORDERED),
     TEN_ORDERED("ten ordered events of one aggregate", "ordered", 10, ORDERED),
     TEN_AGGREGATES("ten ordered events of ten aggregates", "aggregates", 10, ORDERED),
     KEY_BY_HAND("a consumer that inserts the key by hand", "key-by-hand", 1, null),
@@ -25,6 +27,11 @@ public enum Kind {
         this.path = path;
         this.events = events;
         this.base = base;
+    }
+
+    /** What it is compared with; a baseline is its own. */
+    public Kind baseline() {
+        return base == null ? this : base;
     }
 
     /** The value of {@code outbox.capture} in the application that runs it. */

@@ -27,16 +27,29 @@ import org.eeoutbox.lab.Postgres;
 
 /**
  * What firing an event and the inbox cost, compared with hand-written code, with the relay off. The comparison's table has
- * three kinds of transaction, and {@code bin/bench capture} has all.
+ * the main kinds of transaction, and {@code bin/bench capture} has all.
  */
 final class Capture {
 
-    static final String UNORDERED = "one unordered event";
-    static final String ORDERED = "one ordered event";
     static final String RATIO = "throughput, ratio to by hand";
 
     private static final Map<Kind, String> ROWS = new EnumMap<>(Map.of(
-            Kind.PERSIST, "`em.persist` by hand", Kind.ENTITY_UNORDERED, UNORDERED, Kind.ENTITY_ORDERED, ORDERED));
+            Kind.PERSIST, "`em.persist` by hand",
+            Kind.ENTITY_UNORDERED, "one unordered event",
+            Kind.ENTITY_ORDERED, "one ordered event",
+            Kind.UNORDERED, "one unordered event, `sql`",
+            Kind.ORDERED, "one ordered event, `sql`",
+            Kind.ORDER_BY_HAND, "an order, `em.persist` by hand",
+            Kind.ORDER, "an order with one ordered event"));
+
+    /** The rows whose ratios are headlines. */
+    static final Map<String, String> HEADLINES = Map.of(
+            "capture_unordered", ROWS.get(Kind.ENTITY_UNORDERED),
+            "capture_ordered", ROWS.get(Kind.ENTITY_ORDERED),
+            "capture_unordered_sql", ROWS.get(Kind.UNORDERED),
+            "capture_ordered_sql", ROWS.get(Kind.ORDERED),
+            "capture_realistic", ROWS.get(Kind.ORDER));
+
     private static final List<Integer> CONNECTIONS = List.of(1, 4, 16);
     private static final int MILLIS = 300;
     private static final int WARM_UPS = 5;
@@ -45,21 +58,25 @@ final class Capture {
     private static final Duration BOOT = Duration.ofMinutes(3);
 
     private final Database database;
-    private final BiFunction<Kind, String, String> application;
+    private final PayaraMicro server;
 
-    Capture(PayaraOutbox server) throws SQLException {
-        this(server.database(), (kind, request) -> server.get(request));
-    }
-
-    /** Creates the tables that are written by hand, with the same columns, keys and indexes. */
-    private Capture(Database database, BiFunction<Kind, String, String> application) throws SQLException {
+    /** Creates the tables that are written by hand, with the same columns, keys and indexes, and those of the orders. */
+    private Capture(Database database, PayaraMicro server) throws SQLException {
         this.database = database;
-        this.application = application;
+        this.server = server;
+        server.awaitReady(server.uri().resolve("entity/index.html"), BOOT);
+        server.awaitReady(server.uri().resolve("sql/index.html"), BOOT);
         database.execute("""
                 CREATE SEQUENCE plain_position AS bigint CACHE 1;
                 CREATE TABLE plain_event (LIKE outbox_event INCLUDING ALL);
                 ALTER TABLE plain_event ALTER position SET DEFAULT nextval('plain_position');
                 CREATE TABLE plain_inbox (LIKE outbox_inbox INCLUDING ALL);
+                CREATE TABLE product (id integer PRIMARY KEY, name text NOT NULL, price numeric NOT NULL);
+                INSERT INTO product SELECT i, 'Product ' || i, 1.99 + i FROM generate_series(0, 999) i;
+                CREATE TABLE purchase (id uuid PRIMARY KEY, customer text NOT NULL, total numeric NOT NULL);
+                CREATE TABLE purchase_line (id uuid PRIMARY KEY, purchase_id uuid NOT NULL REFERENCES purchase,
+                  product_id integer NOT NULL, quantity integer NOT NULL);
+                ANALYZE product;
                 """);
     }
 
@@ -81,24 +98,35 @@ final class Capture {
                 .config("fsync", arguments[3])
                 .start()) {
             Database database = Database.of(postgres, "postgres").withOutbox();
-            PayaraMicroBuilder builder = PayaraMicro.builder()
-                    .directory(directory.resolve("payara"))
-                    .jvmArgument("-Xmx1g")
-                    .library(Classpath.jar("org.postgresql.Driver"))
-                    .jdbcResource(JdbcResource.of("jdbc/bench", postgres))
-                    // No broker: the relay is off, but its channel is wired all the same.
-                    .systemProperty("kafka.bootstrap.servers", "localhost:9092")
-                    .systemProperty("outbox.relay", "off")
-                    .deploy(configured(Path.of(arguments[4]), directory, "entity"))
-                    .deploy(configured(Path.of(arguments[4]), directory, "sql"));
-            Arrays.stream(arguments).skip(5).forEach(builder::jvmArgument);
-            try (PayaraMicro server = builder.start()) {
-                server.awaitReady(server.uri().resolve("entity/index.html"), BOOT);
-                server.awaitReady(server.uri().resolve("sql/index.html"), BOOT);
-                new Capture(database, (kind, request) -> Web.get(server.uri().resolve(kind.capture() + "/" + request)))
-                        .printAllKinds(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+            List<String> jvm = Arrays.stream(arguments).skip(5).toList();
+            try (PayaraMicro server = start(database, Path.of(arguments[4]), directory, jvm)) {
+                new Capture(database, server).printAllKinds(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
             }
         }
+    }
+
+    /** Fills the comparison's table, on a server of its own. */
+    static void measure(Lab lab, Table table, int rounds) throws IOException, SQLException {
+        Database database = lab.database("storing");
+        Path directory = Files.createDirectories(lab.site().directory().resolve("storing"));
+        try (PayaraMicro server = start(database, lab.site().war(), directory, lab.site().jvm())) {
+            new Capture(database, server).measure(table, rounds);
+        }
+    }
+
+    private static PayaraMicro start(Database database, Path war, Path directory, List<String> jvm) throws IOException {
+        PayaraMicroBuilder builder = PayaraMicro.builder()
+                .directory(directory.resolve("payara"))
+                .jvmArgument("-Xmx1g")
+                .library(Classpath.jar("org.postgresql.Driver"))
+                .jdbcResource(PayaraOutbox.pool(database))
+                // No broker: the relay is off, but its channel is wired all the same.
+                .systemProperty("kafka.bootstrap.servers", "localhost:9092")
+                .systemProperty("outbox.relay", "off")
+                .deploy(configured(war, directory, "entity"))
+                .deploy(configured(war, directory, "sql"));
+        jvm.forEach(builder::jvmArgument);
+        return builder.start();
     }
 
     /** A copy of the application with its own {@code outbox.capture}, so that one server runs both ways. */
@@ -111,8 +139,8 @@ final class Capture {
         return copy;
     }
 
-    void measure(Table table, int rounds) throws SQLException {
-        List<Kind> order = new ArrayList<>(ROWS.keySet());
+    private void measure(Table table, int rounds) throws SQLException {
+List<Kind> order = new ArrayList<>(ROWS.keySet());
         // In turn, so that none has the advantage of the one before, whose code is partly the same.
         for (int i = 0; i < WARM_UPS; i++) {
             order.forEach(kind -> perSecond(kind, 4, WARM_UP_MILLIS));
@@ -123,7 +151,7 @@ final class Capture {
                 MILLIS,
                 (connections, rates) -> ROWS.forEach((kind, row) -> {
                     table.add(row, "transactions/s, connections: " + connections, rates.get(kind));
-                    table.add(row, RATIO, rates.get(kind) / rates.get(Kind.PERSIST));
+                    table.add(row, RATIO, rates.get(kind) / rates.get(kind.baseline()));
                 }));
     }
 
@@ -170,7 +198,7 @@ final class Capture {
 
     private double perSecond(Kind kind, int connections, int millis) {
         String[] answer =
-                application.apply(kind, kind.request(connections, millis)).split(" ");
+                Web.get(server.uri().resolve(kind.capture() + "/" + kind.request(connections, millis))).split(" ");
         return Double.parseDouble(answer[0]) * 1e9 / Double.parseDouble(answer[1]);
     }
 }

@@ -45,6 +45,9 @@ interface Contender extends AutoCloseable {
     /** Lets the backlog go; returns at once. */
     void go() throws SQLException;
 
+    /** Does at once whatever work on a drained backlog the contender would do later. It counts as part of the drain. */
+    default void finishDeferredWork() throws SQLException {}
+
     /** Called when everything has arrived. */
     void halt() throws SQLException;
 

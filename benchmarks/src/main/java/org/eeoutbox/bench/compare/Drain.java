@@ -70,8 +70,13 @@ final class Drain {
         Processors processors = new Processors(contender.pids(), broker);
         contender.go();
         try {
-            double rate = topic.recordsPerSecond(work.events(), PATIENCE);
+            double micros = 1e6 / topic.recordsPerSecond(work.events(), PATIENCE);
+            long drained = System.nanoTime();
+            contender.finishDeferredWork();
+            double deferred = (System.nanoTime() - drained) / 1e3 / work.events();
+            double rate = 1e6 / (micros + deferred);
             table.add(contender.name(), RATE, rate);
+            table.add(contender.name(), "deferred, µs/event", deferred);
             // While its connections are open: what one has used is lost for a moment when it ends.
             processors.report(table, contender.name(), work.events());
             int late = topic.outOfOrder(work.events(), PATIENCE);

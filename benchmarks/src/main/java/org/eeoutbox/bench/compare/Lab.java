@@ -26,6 +26,7 @@ final class Lab implements AutoCloseable {
             "gruelbox",
             "modulith",
             "debezium",
+            "debezium-large",
             "hand-read",
             "hand-delete");
 
@@ -33,7 +34,7 @@ final class Lab implements AutoCloseable {
     static final List<String> QUICK_NAMES = List.of("outbox", "gruelbox", "debezium", "hand-read");
 
     /** These read the whole log of their server, and would read what the others write if it were theirs too. */
-    private static final Set<String> LOG_READERS = Set.of("outbox-cdc", "debezium");
+    private static final Set<String> LOG_READERS = Set.of("outbox-cdc", "debezium", "debezium-large");
 
     /** As docs/benchmarks.md recommends it for large backlogs. */
     private static final Map<String, String> THROUGHPUT =
@@ -186,13 +187,14 @@ final class Lab implements AutoCloseable {
         return new PayaraOutbox(name, Map.of("bench.topic", first.topic()), false, first.database(), site, broker);
     }
 
-    /** A server that only stores events, ready. */
-    PayaraOutbox storing() throws SQLException {
-        Database database = Database.create(postgres, "storing").withOutbox();
-        PayaraOutbox server =
-                opened(new PayaraOutbox("storing", Map.of("outbox.relay", "off"), false, database, site, broker));
-        server.awaitReady();
-        return server;
+    /** An empty database with the outbox's tables. */
+    Database database(String name) throws SQLException {
+        return Database.create(postgres, name).withOutbox();
+    }
+
+    /** The same application as EE Outbox has, without a relay, on another contender's database; the caller's to close. */
+    PayaraOutbox writerBeside(Contender peer) throws SQLException {
+        return new PayaraOutbox(peer.name() + "-writer", Map.of("outbox.relay", "off"), false, peer.database().withOutbox(), site, broker);
     }
 
     KafkaBroker kafka() {

@@ -1,5 +1,6 @@
 package org.eeoutbox.bench.compare;
 
+import java.util.stream.IntStream;
 import java.util.Locale;
 import org.eeoutbox.bench.compare.Traffic.Phase;
 
@@ -10,6 +11,13 @@ final class Overload {
     static final String KEPT = "throughput in overload, ratio to before";
     static final String BACK = "latency is back after, s";
 
+    /** The other tables have one event per transaction, so they leave the code for ten uncompiled. */
+    static final int WARM_UP_EVENTS = 60_000;
+
+    /** For a server that has just started. */
+    static final int COLD_WARM_UP_EVENTS = 240_000;
+
+    private static final int WARM_UP_RATE = 4_000;
     private static final double SOON_MILLIS = 250;
     private static final double WRITTEN = 0.95;
     private static final double OVERLOAD = 1.2;
@@ -30,10 +38,12 @@ final class Overload {
         this.stress = stress;
     }
 
-    void measure(Table table, Writing contender, Topic topic) throws Exception {
+    void measure(Table table, Writing contender, Topic topic, int warmUpEvents) throws Exception {
         contender.lay(new Work(0, 1));
         contender.go();
         try {
+            int events = contender.share(new Work(warmUpEvents, 1)).events();
+            traffic.send(contender, topic, new Phase(WARM_UP_RATE, Math.max(1, events / WARM_UP_RATE), TOGETHER));
             int rate = sustained(contender, topic);
             table.add(contender.name(), SUSTAINED, rate);
             if (rate > 0) {
@@ -69,11 +79,12 @@ final class Overload {
             double p99 = journeys.p99(0, phase.events());
             System.err.printf(
                     Locale.ROOT,
-                    "  %s at %,d/s: %,.0f/s written, p99 %,.0f ms%n",
+                    "  %s at %,d/s: %,.0f/s written, p99 %,.0f ms; by tenths of the step %s%n",
                     contender.name(),
                     phase.perSecond(),
                     written,
-                    p99);
+ p99,
+ IntStream.range(0, 10).mapToObj(tenth -> Math.round(journeys.p99(tenth * phase.events() / 10, (tenth + 1) * phase.events() / 10))).toList());
             // If the writer is too slow, nobody can tell what the relay would have done.
             held = written >= WRITTEN * phase.perSecond() && p99 <= SOON_MILLIS;
         }

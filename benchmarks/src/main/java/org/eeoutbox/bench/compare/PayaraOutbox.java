@@ -1,5 +1,8 @@
 package org.eeoutbox.bench.compare;
 
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.bench.DeferredIndexing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +42,7 @@ final class PayaraOutbox implements Writing {
     private final Map<String, String> configuration;
     private final boolean followsLog;
     private final Database database;
+    private final DeferredIndexing indexing;
     private final PayaraMicro server;
 
     /**
@@ -59,17 +63,14 @@ final class PayaraOutbox implements Writing {
         this.configuration = configuration;
         this.followsLog = followsLog;
         this.database = database;
+ indexing = new DeferredIndexing(database.source(), new Schema(database.source(), Schema.Mode.VALIDATE, TableNames.DEFAULT));
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(site.directory().resolve(name))
                 .jvmArgument("-Xmx1g")
                 .systemProperty("kafka.bootstrap.servers", broker.bootstrapServers())
                 .systemProperty("bench.topic", topic())
                 .library(Classpath.jar("org.postgresql.Driver"))
-                .jdbcResource(new JdbcResource(
-                        "jdbc/bench",
-                        "org.postgresql.ds.PGSimpleDataSource",
-                        Map.of("URL", database.url(), "user", "postgres", "password", "postgres"),
-                        CONNECTIONS));
+                .jdbcResource(pool(database));
         if (followsLog) {
             Path module = Classpath.jar("org.eeoutbox.ra.relay.LogListener");
             builder.systemProperty("outbox.cdc.url", database.url())
@@ -83,6 +84,11 @@ final class PayaraOutbox implements Writing {
         configuration.forEach(builder::systemProperty);
         site.jvm().forEach(builder::jvmArgument);
         server = builder.start();
+    }
+
+    static JdbcResource pool(Database database) {
+        return new JdbcResource("jdbc/bench", "org.postgresql.ds.PGSimpleDataSource",
+Map.of("URL", database.url(), "user", "postgres", "password", "postgres"), CONNECTIONS);
     }
 
     @Override
@@ -166,6 +172,7 @@ final class PayaraOutbox implements Writing {
     void clear() throws SQLException {
         pause();
         database.execute("TRUNCATE outbox_event, outbox_published");
+ indexing.undo();
     }
 
     /** Events as the capture would have stored them. */
@@ -190,6 +197,11 @@ final class PayaraOutbox implements Writing {
     @Override
     public void go() throws SQLException {
         database.execute("UPDATE outbox_channel SET paused_since = NULL");
+    }
+
+    @Override
+    public void finishDeferredWork() throws SQLException {
+        indexing.finish();
     }
 
     @Override

@@ -64,6 +64,11 @@ final class RelayGroup implements Contender {
     }
 
     @Override
+    public void finishDeferredWork() throws SQLException {
+        first.finishDeferredWork();
+    }
+
+    @Override
     public void halt() throws SQLException {
         first.halt();
     }

@@ -24,7 +24,8 @@ final class Report {
     private static final String[][] MEANINGS = {
         {"drain_vs_gruelbox", "backlog throughput vs gruelbox"},
         {"drain_vs_debezium", "backlog throughput vs Debezium"},
-        {"drain_throughput_vs_debezium", "backlog throughput without history vs Debezium"},
+        {"drain_vs_debezium_large", "backlog throughput vs Debezium with large batches"},
+{"drain_throughput_vs_debezium", "backlog throughput without history vs Debezium"},
         {"drain_vs_hand", "backlog throughput vs hand-read"},
         {"drain_cpu_vs_hand", "database and relay CPU time per event vs hand-read; lower is better"},
         {"drain_hot_vs_debezium", "backlog throughput with few aggregates vs Debezium"},
@@ -35,6 +36,9 @@ final class Report {
         {"latency200_vs_gruelbox", "p50 vs gruelbox; lower is better"},
         {"capture_unordered", "unordered capture throughput vs em.persist"},
         {"capture_ordered", "ordered capture throughput vs em.persist"},
+{"capture_unordered_sql", "unordered capture throughput with outbox.capture=sql vs em.persist"},
+{"capture_ordered_sql", "ordered capture throughput with outbox.capture=sql vs em.persist"},
+{"capture_realistic", "throughput of an order transaction with an ordered event vs em.persist"},
         {"claim_degradation", "poll time with a large history vs fresh tables; lower is better"},
         {"drain_growth", "throughput with a large backlog vs the standard one"},
         {"idle_statements_per_s", "statements per second while idle"},
@@ -46,7 +50,8 @@ final class Report {
             "the quickstart's deployment time with outbox-starter-local vs without; lower is better"
         },
         {"sustained_per_s", "highest sustained rate"},
-        {"overload_throughput", "throughput at 1.2 times that rate vs sustained"},
+        {"sustained_vs_debezium", "highest sustained rate vs Debezium, both written to from the server"},
+{"overload_throughput", "throughput at 1.2 times that rate vs sustained"},
         {"overload_back_s", "seconds until latency recovers from overload"},
     };
 

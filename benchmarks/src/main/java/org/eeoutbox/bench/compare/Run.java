@@ -14,7 +14,7 @@ final class Run {
 
     private static final String OUTBOX = "outbox";
     private static final String THROUGHPUT = "outbox-throughput";
-    private static final Set<String> BACKLOGS_ONLY = Set.of(THROUGHPUT, "outbox-smallrye");
+    private static final Set<String> BACKLOGS_ONLY = Set.of(THROUGHPUT, "outbox-smallrye", "debezium-large");
     private static final String CONTENDER = "contender";
     private static final String IN_SERVER = "outbox, load in the server";
     private static final String UNTHROTTLED = IN_SERVER + ", throttle off";
@@ -99,6 +99,9 @@ final class Run {
         Table table = backlog(Kind.drain, new Work(plan.backlog(), AGGREGATES));
         report.headline("drain_vs_gruelbox", table.ratio(OUTBOX, "gruelbox", Drain.RATE));
         report.headline("drain_vs_debezium", table.ratio(OUTBOX, "debezium", Drain.RATE));
+        if (lab.contenders().keySet().stream().anyMatch(each -> each.name().equals("debezium-large"))) {
+            report.headline("drain_vs_debezium_large", table.ratio(OUTBOX, "debezium-large", Drain.RATE));
+        }
         if (lab.outbox(THROUGHPUT).isPresent()) {
             report.headline("drain_throughput_vs_debezium", table.ratio(THROUGHPUT, "debezium", Drain.RATE));
         }
@@ -161,9 +164,8 @@ final class Run {
 
     private void capture() throws Exception {
         Table table = report.table("capture", "Capture throughput with the relay off", "transaction");
-        new Capture(lab.storing()).measure(table, plan.captures());
-        report.headline("capture_unordered", table.median(Capture.UNORDERED, Capture.RATIO));
-        report.headline("capture_ordered", table.median(Capture.ORDERED, Capture.RATIO));
+        Capture.measure(lab, table, plan.captures());
+        Capture.HEADLINES.forEach((key, row) -> report.headline(key, table.median(row, Capture.RATIO)));
     }
 
     private void growth() throws Exception {
@@ -264,10 +266,22 @@ final class Run {
         traffic.warmUp(steady());
         for (Map.Entry<Writing, Topic> entry : steady().entrySet()) {
             Writing contender = entry.getKey();
-            failures.alone(contender.name(), () -> overload.measure(table, contender, entry.getValue()));
+            failures.alone(contender.name(), () -> overload(overload, table, contender, entry.getValue()));
         }
+        report.headline("sustained_vs_debezium", table.ratio(OUTBOX, "debezium", Overload.SUSTAINED));
         report.headline("sustained_per_s", table.median(OUTBOX, Overload.SUSTAINED));
         report.headline("overload_throughput", table.median(OUTBOX, Overload.KEPT));
         report.headline("overload_back_s", table.median(OUTBOX, Overload.BACK));
+    }
+
+    private void overload(Overload overload, Table table, Writing contender, Topic topic) throws Exception {
+        if (!contender.name().equals("debezium")) {
+            overload.measure(table, contender, topic, Overload.WARM_UP_EVENTS);
+            return;
+        }
+        try (WrittenInServer written = new WrittenInServer(contender, lab.writerBeside(contender))) {
+            written.server().awaitReady();
+            overload.measure(table, written, topic, Overload.COLD_WARM_UP_EVENTS);
+        }
     }
 }

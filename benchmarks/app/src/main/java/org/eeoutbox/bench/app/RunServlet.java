@@ -48,7 +48,9 @@ public class RunServlet extends HttpServlet {
                     case "unordered" -> () -> writer.unordered(events);
                     case "ordered" -> () -> writer.ordered(events);
                     case "aggregates" -> () -> writer.aggregates(events);
-                    case "key-by-hand" -> () -> writer.keyByHand();
+                    case "order-by-hand" -> writer::orderByHand;
+ case "order" -> writer::orderWithEvent;
+ case "key-by-hand" -> () -> writer.keyByHand();
                     case "idempotent" ->
                         () -> writer.consume(ReceivedEvent.of(
                                 UuidCreator.getTimeOrderedEpoch().toString()));

@@ -33,7 +33,7 @@ public class WriteServlet extends HttpServlet {
                 number(request, "rate"),
                 number(request, "together"));
         try {
-            response.getWriter().print(Pacer.run(threads, pace, writer::write));
+            response.getWriter().print(Pacer.run(threads, pace, request.getParameter("debezium") == null ? writer::write : writer::writeForDebezium));
         } catch (ExecutionException e) {
             throw new ServletException(e.getCause());
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package org.eeoutbox.bench.app;
 
+import java.util.UUID;
 import com.github.f4b6a3.uuid.UuidCreator;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -28,6 +29,8 @@ public class Writer {
 
     private static final int AGGREGATES = 10_000;
     private static final int SHARDS = 8;
+ private static final int PRODUCTS = 1_000;
+ private static final int PRODUCTS_READ = 46;
 
     private final Jsonb jsonb = JsonbBuilder.create();
 
@@ -44,15 +47,39 @@ public class Writer {
     @Transactional
     public void persist(int rows) {
         for (int i = 0; i < rows; i++) {
-            String id = aggregate();
-            byte[] payload = jsonb.toJson(new Unordered(id, 1, order())).getBytes(StandardCharsets.UTF_8);
-            em.persist(new PlainRow(
-                    UuidCreator.getTimeOrderedEpoch(),
-                    Math.floorMod(id.hashCode(), SHARDS),
-                    id,
-                    payload,
-                    OffsetDateTime.now(ZoneOffset.UTC)));
+            persistRow(aggregate());
         }
+    }
+
+    private void persistRow(String id) {
+        byte[] payload = jsonb.toJson(new Unordered(id, 1, order())).getBytes(StandardCharsets.UTF_8);
+        em.persist(new PlainRow(UuidCreator.getTimeOrderedEpoch(), Math.floorMod(id.hashCode(), SHARDS), id, payload, OffsetDateTime.now(ZoneOffset.UTC)));
+    }
+
+    /** Places an order, and writes its event as a team without an outbox would. */
+    @Transactional
+    public void orderByHand() {
+        persistRow(placeOrder());
+    }
+
+    /** Places an order, and fires an ordered event of that new aggregate. */
+    @Transactional
+    public void orderWithEvent() {
+        ordered.fire(new Ordered(placeOrder(), 1, order()));
+    }
+
+    /** Leaves 50 managed entities: 46 products, the order and its three lines. */
+    private String placeOrder() {
+        int first = ThreadLocalRandom.current().nextInt(PRODUCTS - PRODUCTS_READ);
+        List<Product> products = em.createQuery("SELECT p FROM Product p WHERE p.id >= :first AND p.id < :last", Product.class)
+                .setParameter("first", first)
+                .setParameter("last", first + PRODUCTS_READ)
+                .getResultList();
+        UUID id = UuidCreator.getTimeOrderedEpoch();
+        Purchase purchase = new Purchase(id, "customer-" + first);
+        products.subList(0, 3).forEach(product -> purchase.add(product, 2));
+        em.persist(purchase);
+        return id.toString();
     }
 
     /** Unordered events. */
@@ -68,6 +95,15 @@ public class Writer {
     public void write(List<Pacer.Event> events) {
         events.forEach(
                 event -> ordered.fire(new Ordered(event.aggregate(), event.number(), Orders.sample(event.number()))));
+    }
+
+    /** The same events as entities for Debezium, which is how its own outbox extension writes them. */
+    @Transactional
+    public void writeForDebezium(List<Pacer.Event> events) {
+        for (Pacer.Event event : events) {
+            String json = jsonb.toJson(new Ordered(event.aggregate(), event.number(), Orders.sample(event.number())));
+            em.persist(new DebeziumRow(UuidCreator.getTimeOrderedEpoch(), event.aggregate(), json.getBytes(StandardCharsets.UTF_8)));
+        }
     }
 
     /** Ordered events of one aggregate, which another transaction also writes now and then. */

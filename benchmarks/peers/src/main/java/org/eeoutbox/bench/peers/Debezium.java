@@ -1,5 +1,6 @@
 package org.eeoutbox.bench.peers;
 
+import java.util.Map;
 import com.zaxxer.hikari.HikariDataSource;
 import io.debezium.embedded.Connect;
 import io.debezium.engine.ChangeEvent;
@@ -43,7 +44,7 @@ final class Debezium implements Peer {
     private DebeziumEngine<ChangeEvent<SourceRecord, SourceRecord>> engine;
     private Thread runner;
 
-    Debezium(Target target) throws IOException, SQLException, InterruptedException {
+    Debezium(Target target, Map<String, String> tuning) throws IOException, SQLException, InterruptedException {
         topic = target.topic();
         producer = target.producer();
         pool.setJdbcUrl(target.url());
@@ -51,7 +52,8 @@ final class Debezium implements Peer {
         execute("CREATE TABLE outboxevent (id uuid PRIMARY KEY, aggregatetype varchar(255) NOT NULL,"
                 + " aggregateid varchar(255) NOT NULL, type varchar(255) NOT NULL, payload bytea)");
         settings.putAll(settings(target.port(), target.database(), "outboxevent"));
-        settings.setProperty("transforms", "outbox");
+        settings.putAll(tuning);
+ settings.setProperty("transforms", "outbox");
         settings.setProperty("transforms.outbox.type", "io.debezium.transforms.outbox.EventRouter");
         // So that the slot is there before the first backlog; an engine that has not streamed yet does not stop.
         go();

@@ -35,7 +35,8 @@ public final class PeerMain {
         serve(
                 switch (args[0]) {
                     case "gruelbox" -> new Gruelbox(target);
-                    case "debezium" -> new Debezium(target);
+                    case "debezium" -> new Debezium(target, Map.of());
+ case "debezium-large" -> new Debezium(target, Map.of("max.batch.size", "16384", "max.queue.size", "65536"));
                     default -> throw new IllegalArgumentException("No such peer: " + args[0]);
                 },
                 args);

@@ -1,0 +1,59 @@
+package org.eeoutbox.bench;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.dialect.RetentionDialect;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Schema;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the indexing that the retention does for PostgreSQL's history, without waiting for a partition to close. */
+@NullMarked
+public final class DeferredIndexing {
+
+    private final RetentionDialect.Runner transactions;
+    private final RetentionDialect.HistoryTables history;
+
+    public DeferredIndexing(DataSource source, Schema schema) {
+        transactions = new RetentionDialect.Runner() {
+            @Override
+            public <T> T run(LocalTransaction.Work<T> work) throws SQLException {
+                return LocalTransaction.run(source, schema.context(), Duration.ofMinutes(1), work);
+            }
+
+            @Override
+            public <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException {
+                return Optional.of(run(work));
+            }
+        };
+        history = schema.dialect().history(transactions, schema.names());
+    }
+
+    /** One run of the retention, which indexes at most one closed partition. */
+    public void runAt(Instant time) throws SQLException {
+        history.index(time);
+    }
+
+    /** All that the open partition's rows will ever cost: the BRIN summaries, and then the B-trees. */
+    public void finish() throws SQLException {
+        runAt(Instant.now());
+        runAt(Instant.now().plus(Duration.ofDays(7)));
+    }
+
+    /** Drops the B-trees of the dated partitions, so that they can be written to again. */
+    public void undo() throws SQLException {
+        transactions.run(sql -> {
+            for (String index : sql.strings("""
+                    SELECT CAST(i.indexrelid AS regclass) FROM pg_inherits p JOIN pg_index i ON i.indrelid = p.inhrelid
+                    WHERE p.inhparent = to_regclass('outbox_published') AND p.inhrelid <> to_regclass('outbox_published_default')
+                    AND pg_get_indexdef(i.indexrelid) LIKE '%USING btree%'""")) {
+                Sql.verbatim(sql.connection()).execute("DROP INDEX " + index);
+            }
+            return true;
+        });
+    }
+}
