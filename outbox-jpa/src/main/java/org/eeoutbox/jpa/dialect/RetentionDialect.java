@@ -38,6 +38,9 @@ public interface RetentionDialect {
          * @param before only rows published before this time may go
          */
         List<String> rotate(Duration retention, Instant before, Archiver archiver) throws SQLException;
+
+        /** Does the indexing that settlements leave for later, as far as it is due at a time by the database's clock. */
+        default void index(Instant now) throws SQLException {}
     }
 
     /** The progress of an external publisher. Not thread-safe. */

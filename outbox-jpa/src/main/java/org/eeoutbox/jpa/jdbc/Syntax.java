@@ -111,6 +111,9 @@ public interface Syntax {
         query.setFetchSize(100);
     }
 
+    /** Makes the transaction's next statements use indexes that the planner would underrate, or ends that. */
+    default void preferIndexes(Connection connection, boolean prefer) throws SQLException {}
+
     /** Applies session settings before a local transaction, which the server should end if it idles too long. */
     default void begin(Connection connection, Duration idleTimeout) throws SQLException {}
 

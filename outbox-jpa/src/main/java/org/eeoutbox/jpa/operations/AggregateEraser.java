@@ -138,7 +138,7 @@ final class AggregateEraser {
         repeat(AggregateRows.HISTORY, session -> {
             // A replay must not copy rows while they are deleted. The final count finds earlier copies.
             session.lockAgainstOperators(rows.aggregate().channel());
-            return rows.eraseHistory(session.sql(), now);
+            return HistoryLookUp.run(session.sql(), lookUp -> rows.eraseHistory(lookUp, now));
         });
         repeat(AggregateRows.AUDIT, session -> rows.redactAudit(session.sql()));
     }

@@ -69,11 +69,8 @@ final class AggregateRows {
     long count(Sql sql, String table) throws SQLException {
         boolean inbox = table.equals(INBOX);
         Object[] parameters = inbox ? new Object[] {aggregate.type(), aggregate.id()} : key();
-        return sql.first(
-                        row -> row.getLong(1),
-                        "SELECT COUNT(*) FROM " + table + (inbox ? ANY_CHANNEL : KEY),
-                        parameters)
-                .orElseThrow();
+        String query = "SELECT COUNT(*) FROM " + table + (inbox ? ANY_CHANNEL : KEY);
+        return HistoryLookUp.runIf(table.equals(HISTORY), sql, lookUp -> lookUp.first(row -> row.getLong(1), query, parameters)).orElseThrow();
     }
 
     /** Whether the type has a counter on the channel, or the aggregate has or had events. Unordered ones have no counter. */
@@ -90,7 +87,7 @@ final class AggregateRows {
                 return true;
             }
         }
-        return sql.exists("SELECT 1 FROM " + HISTORY + KEY + first, key())
+        return HistoryLookUp.run(sql, lookUp -> lookUp.exists("SELECT 1 FROM " + HISTORY + KEY + first, key()))
                 || sql.exists(
                         "SELECT 1 FROM " + AUDIT + KEY + " AND (event_id IS NOT NULL OR action = 'replay')" + first,
                         key());

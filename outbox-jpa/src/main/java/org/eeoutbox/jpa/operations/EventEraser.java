@@ -62,10 +62,10 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
         }
         long deleted = 0;
         for (EventInfo event : events) {
-            deleted += sql.update(
-                    "DELETE FROM outbox_published WHERE id = ? AND published_at >= ?",
-                    event.id(),
-                    Finder.earliest(event.id()));
+            deleted += HistoryLookUp.run(sql, lookUp -> lookUp.update(
+"DELETE FROM outbox_published WHERE id = ? AND published_at >= ?",
+event.id(),
+Finder.earliest(event.id())));
         }
         return deleted == 0
                 ? new Erasure(false, "Event " + id + " is not in the outbox.", Map.of())

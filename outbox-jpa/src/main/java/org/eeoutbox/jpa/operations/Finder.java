@@ -23,13 +23,9 @@ final class Finder {
 
     static List<Row> page(Sql sql, EventCriteria criteria, Conditions conditions, int limit) throws SQLException {
         Place place = Place.of(criteria.state());
-        return sql.list(
-                found -> place.row(sql, found),
-                place.selectList(sql.syntax())
-                        + conditions.where()
-                        + Position.order(place)
-                        + sql.syntax().limit(limit),
-                conditions.parameters());
+        String query = place.selectList(sql.syntax()) + conditions.where() + Position.order(place) + sql.syntax().limit(limit);
+        boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
+        return HistoryLookUp.runIf(place == Place.PUBLISHED && byKey, sql, lookUp -> lookUp.list(found -> place.row(sql, found), query, conditions.parameters()));
     }
 
     /** Finds an event that is not history, wherever it is. */
@@ -46,7 +42,7 @@ final class Finder {
 
     static Optional<Row> anywhere(Sql sql, UUID id) throws SQLException {
         Optional<Row> live = live(sql, id);
-        return live.isPresent() ? live : published(sql, id);
+        return live.isPresent() ? live : HistoryLookUp.run(sql, lookUp -> published(lookUp, id));
     }
 
     /** When an event of that id may have been captured at the earliest: this narrows searches of history and audit. */

@@ -67,7 +67,7 @@ final class TimelineQuery {
         Sql sql = session.sql();
         List<Row> rows = new ArrayList<>();
         for (EventState state : EventState.values()) {
-            rows.addAll(newest(sql, state));
+            rows.addAll(HistoryLookUp.runIf(state == EventState.PUBLISHED, sql, lookUp -> newest(lookUp, state)));
         }
         // The sort is stable, so ties stay as they were read.
         rows.sort(Comparator.comparingLong(Row::position).reversed());

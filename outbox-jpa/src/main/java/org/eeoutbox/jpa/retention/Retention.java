@@ -124,6 +124,7 @@ public final class Retention implements Housekeeping {
         attempt(failures, () -> forgetSequences(inbox));
         attempt(failures, () -> cleanHistory(rules));
         counters.ifPresent(expiry -> attempt(failures, () -> inBatches(sql -> expiry.step(sql, rules))));
+        attempt(failures, () -> history().index(rules.now()));
     }
 
     private static void raise(List<SQLException> failures) {

@@ -86,6 +86,11 @@ final class Partitions implements RetentionDialect.HistoryTables {
         return toEmpty;
     }
 
+    @Override
+    public void index(Instant now) throws SQLException {
+        new HistoryIndexes(transactions).update(now);
+    }
+
     /** Returns the old partitions that are in use. */
     private List<String> dropOld(List<String> there, Instant before, RetentionDialect.Archiver archiver)
             throws SQLException {

@@ -34,25 +34,27 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         return sql.exists("SELECT 1 WHERE has_column_privilege('" + table + "', ?, 'UPDATE')", column);
     }
 
-    /** The upgrade leaves existing partitions without the indexes, since building them there would block relays. */
+    /** Upgrades leave large partitions without the indexes, since building them there would block relays. */
     @Override
     public List<Finding> indexes(Sql sql, Dialect dialect, Names names) throws SQLException {
-        List<Finding> findings = new ArrayList<>(Diagnostics.super.indexes(sql, dialect, names));
-        String query = """
-                SELECT CAST(p.inhrelid AS regclass) FROM pg_inherits p
-                WHERE p.inhparent = to_regclass('outbox_published') AND NOT EXISTS (SELECT 1 FROM pg_index i
-                  WHERE i.indrelid = p.inhrelid AND i.indisvalid
-                  AND pg_get_indexdef(i.indexrelid, 1, true) = split_part(?, ' ', 1))
-                ORDER BY 1""";
-        for (String key : List.of("id", "aggregateid text_pattern_ops, position")) {
-            List<String> partitions = sql.strings(query, key);
+        boolean deferred = HistoryIndexes.areDeferred(sql);
+        List<Finding> findings = new ArrayList<>(deferred ? List.of() : Diagnostics.super.indexes(sql, dialect, names));
+        if (deferred && !dialect.exists(sql.connection(), names, "outbox_published_lookup")) {
+            findings.add(Finding.warning(
+                    "The index " + names.value("outbox_published_lookup") + " is missing, so look-ups scan recent history.",
+                    "Create it as shown by 'outboxctl schema print --from-version 3'."));
+        }
+        for (String key : HistoryIndexes.KEYS) {
+            List<String> partitions = deferred
+                    ? HistoryIndexes.overdue(sql, key, sql.now().minus(Duration.ofHours(1)))
+                    : HistoryIndexes.lacking(sql, key);
             if (!partitions.isEmpty()) {
                 findings.add(Finding.warning(
                         "Look-ups scan the history partitions that have no index on (" + key + ").",
                         partitions.stream()
                                 .map(name -> "\nCREATE INDEX CONCURRENTLY ON " + name + " (" + key + ");")
                                 .collect(Collectors.joining(
-                                        "", "Dated partitions expire by themselves. Or run as their owner:", ""))));
+                                        "", (deferred ? "A relay that owns a closed partition indexes it, one a minute." : "Dated partitions expire by themselves.") + " Or run as their owner:", ""))));
             }
         }
         return findings;

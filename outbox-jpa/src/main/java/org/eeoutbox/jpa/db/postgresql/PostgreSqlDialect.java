@@ -156,6 +156,14 @@ public final class PostgreSqlDialect implements Dialect {
                 where.parameters());
     }
 
+    /** The planner rates a BRIN index by the column's order in the table, which does not matter to a Bloom filter. */
+    @Override
+    public void preferIndexes(Connection connection, boolean prefer) throws SQLException {
+        Sql.verbatim(connection).execute(prefer
+                ? "SET LOCAL enable_seqscan = off; SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0"
+                : "SET LOCAL enable_seqscan TO DEFAULT; SET LOCAL max_parallel_workers_per_gather TO DEFAULT");
+    }
+
     @Override
     public boolean movesAtomically() {
         return true;

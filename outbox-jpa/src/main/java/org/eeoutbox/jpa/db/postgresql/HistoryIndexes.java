@@ -1,0 +1,113 @@
+package org.eeoutbox.jpa.db.postgresql;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.eeoutbox.internal.Log;
+import org.eeoutbox.jpa.dialect.RetentionDialect.Runner;
+import org.eeoutbox.jpa.jdbc.Sql;
+
+/**
+ * The look-up indexes of the history's partitions, from schema version 4. While a partition receives rows it has only a BRIN
+ * index, which costs a settlement almost nothing. It gets its B-trees once it has closed, when they can be built in one pass
+ * without blocking relays. The default partition never closes, so it has them all the time.
+ */
+record HistoryIndexes(Runner transactions) {
+
+    static final int SCHEMA_VERSION = 4;
+
+    static final List<String> KEYS = List.of("id", "aggregateid text_pattern_ops, position");
+
+    /** A settlement that began before the end of a partition has committed by then. */
+    static final Duration CLOSED_AFTER = Duration.ofMinutes(2);
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
+
+    /** No privilege, a lock timeout, and a partition that has been dropped. {@code doctor} reports what stays missing. */
+    private static final Set<String> SKIPPED = Set.of("42501", "55P03", "42P01");
+
+    private static final String PARTITIONS = " FROM pg_inherits p JOIN pg_class c ON c.oid = p.inhrelid"
+            + " WHERE p.inhparent = to_regclass('outbox_published')";
+
+    /** NULL for the default partition. The name does not tell, because a DBA may have created the partition. */
+    private static final String END =
+            "CAST(substring(pg_get_expr(c.relpartbound, c.oid) FROM 'TO [(]''(.*)''[)]') AS timestamp with time zone)";
+
+    private static final String OWN_WITH_ROWS = " AND pg_has_role(c.relowner, 'USAGE') AND pg_relation_size(c.oid) > 0";
+
+    /** Parameter: one of the keys. */
+    private static final String LACKS = "NOT EXISTS (SELECT 1 FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid"
+            + " JOIN pg_am a ON a.oid = x.relam WHERE i.indrelid = c.oid AND i.indisvalid AND a.amname = 'btree'"
+            + " AND pg_get_indexdef(i.indexrelid, 1, true) = split_part(?, ' ', 1))";
+
+    static boolean areDeferred(Sql sql) throws SQLException {
+        return sql.exists("SELECT 1 FROM outbox_schema WHERE version = ?", SCHEMA_VERSION);
+    }
+
+    /** The partitions without a B-tree on a key, apart from those that are empty or were open at the given time. */
+    static List<String> overdue(Sql sql, String key, Instant time) throws SQLException {
+        return sql.strings(
+                "SELECT CAST(c.oid AS regclass)" + PARTITIONS + " AND " + LACKS + " AND COALESCE(" + END
+                        + " <= ? AND pg_relation_size(c.oid) > 0, TRUE) ORDER BY 1",
+                key,
+                time);
+    }
+
+    /** All partitions without a B-tree on a key. */
+    static List<String> lacking(Sql sql, String key) throws SQLException {
+        return sql.strings("SELECT CAST(c.oid AS regclass)" + PARTITIONS + " AND " + LACKS + " ORDER BY 1", key);
+    }
+
+    /** Builds each B-tree for the newest closed partition that lacks it, and adds the open one's new rows to its BRIN index. */
+    void update(Instant now) throws SQLException {
+        if (transactions.run(HistoryIndexes::areDeferred)) {
+            attempt(sql -> summarize(sql, now.minus(CLOSED_AFTER)));
+            for (String key : KEYS) {
+                attempt(sql -> build(sql, key, now.minus(CLOSED_AFTER)));
+            }
+        }
+    }
+
+    /** A look-up reads all pages that have no summary yet. Vacuum writes summaries too, so this does not wait for it. */
+    private static void summarize(Sql sql, Instant closedBefore) throws SQLException {
+        sql.execute("SET LOCAL lock_timeout = 100");
+        sql.exists(
+                "SELECT brin_summarize_new_values(i.indexrelid) FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid"
+                        + " JOIN pg_am a ON a.oid = x.relam WHERE a.amname = 'brin' AND i.indnatts > 1"
+                        + " AND i.indrelid IN (SELECT c.oid" + PARTITIONS + OWN_WITH_ROWS + " AND " + END + " > ?)",
+                closedBefore);
+    }
+
+    private static void build(Sql sql, String key, Instant closedBefore) throws SQLException {
+        List<String> newest = sql.strings(
+                "SELECT CAST(c.oid AS regclass)" + PARTITIONS + OWN_WITH_ROWS + " AND " + LACKS + " AND " + END
+                        + " <= ? ORDER BY " + END + " DESC LIMIT 1",
+                key,
+                closedBefore);
+        for (String partition : newest) {
+            // A timeout that is meant for the application's queries would cancel the build at every run.
+            sql.execute("SET LOCAL statement_timeout = 0");
+            Sql.verbatim(sql.connection()).execute("CREATE INDEX ON " + partition + " (" + key + ")");
+        }
+    }
+
+    private void attempt(Step step) throws SQLException {
+        try {
+            transactions.alone(sql -> {
+                step.run(sql);
+                return true;
+            });
+        } catch (SQLException e) {
+            if (!SKIPPED.contains(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+            LOG.log(System.Logger.Level.DEBUG, "A history index will be updated later.", e);
+        }
+    }
+
+    private interface Step {
+        void run(Sql sql) throws SQLException;
+    }
+}

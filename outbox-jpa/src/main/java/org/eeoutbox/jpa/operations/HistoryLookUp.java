@@ -1,0 +1,25 @@
+package org.eeoutbox.jpa.operations;
+
+import java.sql.SQLException;
+import org.eeoutbox.jpa.jdbc.LocalTransaction.Work;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs statements that select history by event id or aggregate id, so that they use its indexes. */
+@NullMarked
+final class HistoryLookUp {
+
+    private HistoryLookUp() {}
+
+    static <T> T run(Sql sql, Work<T> statements) throws SQLException {
+        sql.syntax().preferIndexes(sql.connection(), true);
+        T result = statements.in(sql);
+        sql.syntax().preferIndexes(sql.connection(), false);
+        return result;
+    }
+
+    /** For statements that are look-ups in the history only under a condition. */
+    static <T> T runIf(boolean isLookUp, Sql sql, Work<T> statements) throws SQLException {
+        return isLookUp ? run(sql, statements) : statements.in(sql);
+    }
+}
