@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.capture;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.metamodel.Metamodel;
 import java.time.temporal.ChronoUnit;
@@ -53,15 +55,19 @@ final class EntityCapture {
                 && mapping.canPersist(transaction);
     }
 
+    boolean drawsSequence(EntityManager em) {
+        return prepare(em).drawsSequence();
+    }
+
     /** Flushes each row, because positions follow the order of the INSERTs and a provider may reorder those of one flush. */
-    void persist(EntityManager em, List<PendingEvent> events, Map<PendingEvent, Long> sequences) {
+    void persist(EntityManager em, List<PendingEvent> events, Function<PendingEvent, @Nullable Long> sequences) {
         for (PendingEvent event : events) {
             EventRow row = new EventRow(
                     event.id(),
                     event.message(),
                     Headers.toColumn(event.headers()),
                     event.shard(),
-                    sequences.get(event),
+                    sequences.apply(event),
                     event.occurredAt().truncatedTo(ChronoUnit.MICROS));
             em.persist(row);
             em.flush();

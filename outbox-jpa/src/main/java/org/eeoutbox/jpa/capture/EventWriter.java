@@ -55,7 +55,8 @@ final class EventWriter {
     /** Writes entities where they fit, and statements otherwise. Flushes, so it must precede the provider's own flush. */
     void persist(EntityManager em, List<PendingEvent> events) {
         if (entities.accepts(em, verbatim, events)) {
-            explainConflict(() -> entities.persist(em, events, drawSequences(events)));
+            boolean inOneStatement = isOneOrdered(events) && entities.drawsSequence(em);
+            explainConflict(() -> entities.persist(em, events, inOneStatement ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
         } else {
             write(events);
         }
@@ -64,12 +65,16 @@ final class EventWriter {
     /** Writes statements, which need no flush and so work at any point of the commit. */
     void write(List<PendingEvent> events) {
         explainConflict(() -> {
-            if (events.size() == 1 && events.get(0).message().ordered()) {
+            if (isOneOrdered(events)) {
                 insertCounted(events.get(0));
             } else {
                 insert(events, drawSequences(events));
             }
         });
+    }
+
+    private static boolean isOneOrdered(List<PendingEvent> events) {
+        return events.size() == 1 && events.get(0).message().ordered();
     }
 
     private static void explainConflict(Runnable writing) {

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.dialect;
 
+import java.util.function.UnaryOperator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -50,6 +51,19 @@ public interface CaptureDialect {
         List<Object> all = new ArrayList<>(parameters);
         all.add(advanceCounters(sql, List.of(increment)).get(0).value());
         sql.update(insert + " VALUES (" + values + ", ?)", all.toArray());
+    }
+
+    /** The sequence that asks {@link #insertDrawingSequence} for the next one. No event has it. */
+    long DRAW = 0;
+
+    /**
+     * An insert of one row of {@link org.eeoutbox.jpa.schema.EventColumns#CAPTURED} that advances the aggregate's counter
+     * too if the sequence is {@link #DRAW}. Empty if the database needs two statements for that.
+     *
+     * @param value the expression for a column's value, which may be used more than once
+     */
+    default Optional<String> insertDrawingSequence(UnaryOperator<String> value) {
+        return Optional.empty();
     }
 
     /** Converts a text parameter to a UUID column's type. JPA providers disagree on how to bind anything but text. */

@@ -1,5 +1,9 @@
 package org.eeoutbox.jpa.provider;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import java.util.Optional;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -37,9 +41,17 @@ final class EclipseLinkMapping {
             entity.storeIdAsBytes(dialect);
         }
         entity.storeTimeInUtc(dialect);
-        entity.insertInto(schema);
+        Optional<String> drawing = dialect.insertDrawingSequence(column -> value(dialect, column));
+        entity.insertBy(drawing.orElseGet(() -> plainInsert(dialect)), schema);
         entity.keepOutOfSharedCache(session);
-        return transaction -> true;
+        return new Adapted(drawing.isPresent());
+    }
+
+    private record Adapted(boolean drawsSequence) implements EntityMapping {
+        @Override
+        public boolean canPersist(CallerSql transaction) {
+            return true;
+        }
     }
 
     /** The shared cache mode ALL overrides the mapping file, but the relay deletes rows behind the provider's back. */
@@ -61,18 +73,19 @@ final class EclipseLinkMapping {
     }
 
     /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */
-    private void insertInto(Schema schema) throws ReflectiveOperationException {
-        String values = "#" + EventColumns.CAPTURED.replace(", ", ", #");
-        if (schema.dialect().hasUuidType()) {
-            // Some versions bind a UUID as text.
-            values = values.replace("#id", schema.dialect().uuidParameter().replace("?", "#id"));
-        }
-        String insert = "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") VALUES (" + values + ")";
-        call(
-                get(descriptor, "getQueryManager"),
-                "setInsertSQLString",
-                String.class,
-                schema.captureContext().text(insert));
+    private void insertBy(String insert, Schema schema) throws ReflectiveOperationException {
+        call(get(descriptor, "getQueryManager"), "setInsertSQLString", String.class, schema.captureContext().text(insert));
+    }
+
+    private static String plainInsert(Dialect dialect) {
+        return Stream.of(EventColumns.CAPTURED.split(", "))
+                .map(column -> value(dialect, column))
+                .collect(Collectors.joining(", ", "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") VALUES (", ")"));
+    }
+
+    /** Some versions bind a UUID as text. */
+    private static String value(Dialect dialect, String column) {
+        return column.equals("id") && dialect.hasUuidType() ? dialect.uuidParameter().replace("?", "#id") : "#" + column;
     }
 
     private void storeIdAsBytes(Dialect dialect) throws ReflectiveOperationException {

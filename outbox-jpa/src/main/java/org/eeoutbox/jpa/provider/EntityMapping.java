@@ -11,6 +11,11 @@ public interface EntityMapping {
     /** Whether persisting the entity in this transaction writes the same row, to the same table, as a statement. */
     boolean canPersist(CallerSql transaction);
 
+    /** Whether the entity's own INSERT draws its sequence if that is {@link org.eeoutbox.jpa.dialect.CaptureDialect#DRAW}. */
+    default boolean drawsSequence() {
+        return false;
+    }
+
     /** Checks the unit's mapping and adapts it to the database. Call it once per unit. */
     static EntityMapping of(EntityManager em, Schema schema) {
         Object session = em.getDelegate();

@@ -1,5 +1,9 @@
 package org.eeoutbox.jpa.db.postgresql;
 
+import org.eeoutbox.jpa.schema.EventColumns;
+import static java.util.stream.Collectors.joining;
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -56,10 +60,29 @@ public final class PostgreSqlDialect implements Dialect {
     /** The insert draws its position after the counter's row has arrived, hence under its lock. */
     @Override
     public void insertCounted(CallerSql sql, Counter increment, String insert, String values, List<Object> parameters) {
-        List<Object> all = new ArrayList<>(List.of(Counter.parameters(List.of(increment))));
+        List<Object> all = new ArrayList<>(List.of(increment.channel(), increment.type(), increment.id()));
         all.addAll(parameters);
         String select = " SELECT " + values + ", counter.last_sequence FROM counter";
-        sql.update("WITH counter AS (" + upsertCounters(1) + ") " + insert + select, all.toArray());
+        sql.update(withCounter("?, ?, ?", "") + insert + select, all.toArray());
+    }
+
+    /** The aggregate function reads all of the counter's statement, so the position is drawn under its lock here too. */
+    @Override
+    public Optional<String> insertDrawingSequence(UnaryOperator<String> value) {
+        String sequence = "CAST(" + value.apply("sequence") + " AS bigint)";
+        String key = Stream.of("channel", "aggregatetype", "aggregateid").map(value).collect(joining(", "));
+        String values = Stream.of(EventColumns.CAPTURED.split(", "))
+                .map(column -> column.equals("sequence") ? "COALESCE(c.drawn, " + sequence + ")" : value.apply(column))
+                .collect(joining(", "));
+        return Optional.of(withCounter(key, " WHERE " + sequence + " = " + DRAW) + "INSERT INTO outbox_event ("
+                + EventColumns.CAPTURED + ") SELECT " + values + " FROM (SELECT MAX(last_sequence) AS drawn FROM counter) c");
+    }
+
+    private String withCounter(String key, String condition) {
+        return "WITH counter AS (INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT " + key + ", 1 + "
+                + SequenceFloor.START.expression(this) + condition + " ON CONFLICT (channel, aggregatetype, aggregateid)"
+                + " DO UPDATE SET last_sequence = 1 + GREATEST(a.last_sequence, " + SequenceFloor.RESTART.expression(this)
+                + ") RETURNING last_sequence) ";
     }
 
     private String upsertCounters(int rows) {
