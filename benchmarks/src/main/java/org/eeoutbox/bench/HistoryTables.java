@@ -43,7 +43,9 @@ final class HistoryTables implements AutoCloseable {
     private final OperationsDatabase database;
     private final Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(1));
     private final Random random = new Random(1);
-    private int written;
+    private final DeferredIndexing indexing;
+ private boolean indexed = true;
+ private int written;
     private int history;
 
     HistoryTables(Postgres server, String name) throws SQLException {
@@ -54,6 +56,7 @@ final class HistoryTables implements AutoCloseable {
         store = new JdbcOutboxStore(pool, schema, Drain.SHARDS, true);
         store.open(Set.of("orders"));
         database = new OperationsDatabase(pool, schema);
+ indexing = new DeferredIndexing(pool, schema);
         partition("now", start.plus(Duration.ofHours(23)), start.plus(Duration.ofDays(2)));
     }
 
@@ -75,10 +78,30 @@ final class HistoryTables implements AutoCloseable {
     }
 
     void dropIndexes() throws SQLException {
-        sql.execute("DROP INDEX outbox_published_id, outbox_published_aggregate");
+        sql.execute("DROP INDEX outbox_published_lookup");
+ indexed = false;
     }
 
-    /** Writes history at one event per millisecond, with each aggregate spread over all of it, and a small backlog. */
+    /** Reads the whole history for one id, with as many processes as PostgreSQL likes. */
+    boolean scan() {
+        try {
+            sql.execute("SET enable_indexscan = off; SET enable_bitmapscan = off");
+            return sql.exists("SELECT 1 FROM outbox_published WHERE id = ?", anyId());
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** How many rows lie in partitions that have no B-tree. */
+    long openRows() throws SQLException {
+        return sql.first(row -> row.getLong(1), "SELECT COUNT(*) FROM outbox_published WHERE tableoid NOT IN"
+                + " (SELECT indrelid FROM pg_index WHERE pg_get_indexdef(indexrelid) LIKE '%USING btree%')").orElseThrow();
+    }
+
+    /**
+     * Writes history at one event per millisecond, with each aggregate spread over all of it, and a small backlog. The last
+     * partition stays open.
+     */
     void fill(int rows) throws SQLException {
         history = rows;
         long width = rows / PARTITIONS;
@@ -87,15 +110,20 @@ final class HistoryTables implements AutoCloseable {
         }
         sql.execute("INSERT INTO outbox_published (" + COLUMNS + ", published_at) SELECT e.*, e.at FROM ("
                 + events(rows, rows / EVENTS_PER_AGGREGATE, 100) + ") e");
+        for (int i = 0; i < PARTITIONS; i++) {
+            indexing.runAt(start.plusMillis((PARTITIONS - 1) * width).plus(Duration.ofMinutes(2)));
+        }
         sql.execute("VACUUM ANALYZE outbox_published");
         addPending(1_000, 1_000);
         sql.execute("CHECKPOINT");
     }
 
-    /** The backends' CPU time per event. History keeps growing from call to call. */
+    /** The backends' CPU time per event, with the deferred indexing. */
     double drainMicros(int events, int aggregates) throws SQLException {
-        addPending(events, aggregates);
-        OutboxStore.Limits limits = new OutboxStore.Limits(500, 8 << 20, Duration.ofMinutes(1));
+        sql.execute("TRUNCATE outbox_published");
+ indexing.undo();
+ addPending(events, aggregates);
+OutboxStore.Limits limits = new OutboxStore.Limits(500, 8 << 20, Duration.ofMinutes(1));
         long before = cpuNanos();
         int settled = 0;
         for (int shard = 0; shard < Drain.SHARDS; shard++) {
@@ -114,7 +142,10 @@ final class HistoryTables implements AutoCloseable {
         if (settled != events) {
             throw new IllegalStateException("Settled " + settled + " of " + events + " events.");
         }
-        return (cpuNanos() - before) / 1e3 / events;
+        if (indexed) {
+ indexing.finish();
+ }
+ return (cpuNanos() - before) / 1e3 / events;
     }
 
     private void addPending(int events, int aggregates) throws SQLException {

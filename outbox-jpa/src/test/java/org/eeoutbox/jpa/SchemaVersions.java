@@ -14,12 +14,15 @@ public final class SchemaVersions {
 
     private SchemaVersions() {}
 
-    /** Removes what v3.sql adds. */
+    /** Removes what v3.sql and the later scripts add. */
     public static void undoThird(DataSource source, TableNames names) throws SQLException {
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
             Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
-            for (String index : List.of("outbox_published_id", "outbox_published_aggregate")) {
+            List<String> indexes = dialect.name().equals("postgresql")
+                    ? List.of("outbox_published_lookup", "outbox_published_default_id", "outbox_published_default_agg")
+                    : List.of("outbox_published_id", "outbox_published_aggregate");
+            for (String index : indexes) {
                 String target = Set.of("mariadb", "mysql").contains(dialect.name())
                         ? "`" + names.value(index) + "` ON " + dialect.text(names, "outbox_published")
                         : names.in(index);

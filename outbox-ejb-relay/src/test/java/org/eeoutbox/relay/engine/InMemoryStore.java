@@ -63,7 +63,8 @@ final class InMemoryStore implements OutboxStore, Backlog {
     private final Map<UUID, Integer> settlements = new HashMap<>();
     private final Set<ShardId> heldByOthers = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
-    private Failed lastFailure;
+    private final List<OutboxEvent> settledAhead = new ArrayList<>();
+ private Failed lastFailure;
     private long position;
     private int openClaims;
     private boolean opened;
@@ -140,7 +141,11 @@ final class InMemoryStore implements OutboxStore, Backlog {
         return ids.stream().sorted().map(payloads::get).toList();
     }
 
-    synchronized Failed lastFailure() {
+    synchronized List<OutboxEvent> settledAhead() {
+ return List.copyOf(settledAhead);
+ }
+
+ synchronized Failed lastFailure() {
         return lastFailure;
     }
 
@@ -507,6 +512,14 @@ final class InMemoryStore implements OutboxStore, Backlog {
         @Override
         public boolean more() {
             return more;
+        }
+
+        @Override
+        public void settleAhead(Collection<Claimed> acked) {
+            transaction.enter("settle ahead");
+            synchronized (InMemoryStore.this) {
+                acked.forEach(each -> settledAhead.add(each.event()));
+            }
         }
 
         @Override

@@ -139,6 +139,37 @@ class RelayPipelineTest extends RelayFixture {
         assertThat(store.quarantine()).isEmpty();
     }
 
+    @Test
+    void theAckedPrefixIsWrittenWhileTheRestIsInFlight() {
+        List<OutboxEvent> all = append(400);
+        Relay relay = inFlight(CONFIG, all);
+
+        all.subList(Batch.MIN_AHEAD + 1, 400).forEach(broker::confirm);
+        all.subList(0, Batch.MIN_AHEAD).forEach(broker::confirm);
+
+        eventually().until(() -> !store.settledAhead().isEmpty());
+        assertThat(store.settledAhead()).isEqualTo(all.subList(0, Batch.MIN_AHEAD));
+        broker.confirmAll();
+        drained(List.of(relay));
+        assertThat(broker.handedOver()).isEqualTo(all);
+        assertThat(store.settledMoreThanOnce()).isFalse();
+    }
+
+    @Test
+    void acksAreSettledLateIfWritingThemAheadFails() {
+        store.failing = "settle ahead"::equals;
+        List<OutboxEvent> all = append(400);
+        Relay relay = inFlight(CONFIG, all);
+
+        all.subList(0, 200).forEach(broker::confirm);
+        beatUntil(relay, () -> store.size() == 200);
+        broker.confirmAll();
+
+        drained(List.of(relay));
+        assertThat(store.calls("settle ahead")).isOne();
+        assertThat(broker.handedOver()).isEqualTo(all);
+    }
+
     private List<OutboxEvent> append(int count) {
         return Stream.generate(() -> store.append(SHARD, "a")).limit(count).toList();
     }

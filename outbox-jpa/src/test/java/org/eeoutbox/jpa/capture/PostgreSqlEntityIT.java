@@ -1,5 +1,13 @@
 package org.eeoutbox.jpa.capture;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import org.eeoutbox.jpa.store.Schema;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.Map;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -42,5 +50,36 @@ class PostgreSqlEntityIT extends EntityContract {
     @Override
     String enterTenant() {
         return "SET search_path = tenant, public";
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void concurrentWritersOfOneAggregateGetPositionsInTheOrderOfTheirSequences(Provider provider) throws SQLException {
+        try (JpaApplication application = new JpaApplication(provider, owner(), Map.of(), Schema.Mode.CREATE)) {
+            application.commit(event(message("a")));
+            Runnable writer = () -> IntStream.range(0, 20).forEach(i -> application.commit(event(message("a"))));
+            Stream.generate(() -> CompletableFuture.runAsync(writer, task -> new Thread(task).start()))
+                    .limit(4)
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+
+        assertThat(strings("SELECT sequence FROM outbox_event ORDER BY position"))
+                .isEqualTo(IntStream.rangeClosed(1, 81).mapToObj(Integer::toString).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyOrderedEntitiesHaveCountersAndThoseFollowTheFloors(Provider provider) throws SQLException {
+        try (JpaApplication application = new JpaApplication(provider, owner(), Map.of(), Schema.Mode.CREATE)) {
+            application.commit(event(message("old")));
+            application.commit(event(message("loose").unordered()));
+            execute("UPDATE outbox_schema SET applied_at = to_timestamp(-version) WHERE version < 0");
+            application.commit(event(message("old")));
+            application.commit(event(message("new")));
+        }
+
+        assertThat(strings("SELECT sequence FROM outbox_event ORDER BY position")).containsExactly("1", null, "1000001", "2000001");
+        assertThat(strings("SELECT aggregateid FROM outbox_aggregate ORDER BY 1")).containsExactly("new", "old");
     }
 }

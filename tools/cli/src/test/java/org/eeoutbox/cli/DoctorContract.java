@@ -194,9 +194,10 @@ abstract class DoctorContract {
     void findsAMissingIndex() throws SQLException {
         assertThat(findings("indexes")).isEmpty();
         boolean perTable = List.of("mariadb", "mysql").contains(dialect.name());
-        sql.execute("DROP INDEX outbox_published_id" + (perTable ? " ON outbox_published" : ""));
-        assertThat(findings("indexes")).contains("shop_published_id is missing");
-        sql.execute("CREATE INDEX outbox_published_id ON outbox_published (id)");
+        String index = dialect.name().equals("postgresql") ? "published_lookup" : "published_id";
+        sql.execute("DROP INDEX outbox_" + index + (perTable ? " ON outbox_published" : ""));
+        assertThat(findings("indexes")).contains("shop_" + index + " is missing");
+        sql.execute("CREATE INDEX outbox_" + index + " ON outbox_published (id)");
     }
 
     private static UUID insert(Sql into) throws SQLException {

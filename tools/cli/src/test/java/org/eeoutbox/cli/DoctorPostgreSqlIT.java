@@ -92,7 +92,10 @@ class DoctorPostgreSqlIT extends DoctorContract {
                 "CREATE TABLE live.earlier PARTITION OF live.shop_published FOR VALUES FROM ('2020-01-01') TO ('2020-01-02')");
         run("schema migrate --schema live");
         sql.execute("CREATE TABLE live.later (LIKE live.shop_published INCLUDING ALL); ALTER TABLE live.shop_published"
-                + " ATTACH PARTITION live.later FOR VALUES FROM ('2020-01-02') TO ('2020-01-03')");
+                + " ATTACH PARTITION live.later FOR VALUES FROM ('2020-01-02') TO ('9999-01-01')");
+        sql.execute("INSERT INTO live.shop_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
+                + " schema_version, content_type, occurred_at, published_at) SELECT 'orders', 0, 1, gen_random_uuid(), 'order',"
+                + " '1', 'placed', 1, 'text/plain', now(), at FROM (VALUES (now()), ('2020-01-01 12:00')) times (at)");
 
         List<String> fixes = findings("indexes", "--schema live")
                 .lines()

@@ -125,6 +125,22 @@ abstract class ClaimContract {
     }
 
     @Test
+    public void whatIsSettledAheadCountsOnceAndOnlyWithTheCommit() {
+        put(SHARD, "a", 1, "a1");
+        put(SHARD, "a", 2, "a2");
+        put(SHARD, "a", 3, "a3");
+        Claim claim = claim();
+
+        claim.settleAhead(claim.events().subList(0, 1));
+        assertThat(another().claim(SHARD, LIMITS)).isEmpty();
+        assertThat(claim.settle(Outcome.published(claim.events().subList(0, 2)))).isEqualTo(2);
+
+        try (Claim after = another().claim(SHARD, LIMITS).orElseThrow()) {
+            assertThat(texts(after)).containsExactly("a3");
+        }
+    }
+
+    @Test
     public void claimsOfOneTransactionEndTogether() {
         ShardId next = new ShardId("orders", 4);
         put(SHARD, "a", 1, "a1");

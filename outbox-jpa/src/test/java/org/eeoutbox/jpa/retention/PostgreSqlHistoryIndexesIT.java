@@ -1,0 +1,238 @@
+package org.eeoutbox.jpa.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.capture.DirectCapture;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A BRIN index while a partition is open, and B-trees once it has closed. */
+class PostgreSqlHistoryIndexesIT {
+
+    private static final int ROWS = 60_000;
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    @AutoClose
+    private static EmbeddedPostgres postgres;
+
+    private final DataSource owner = postgres.getPostgresDatabase();
+    private TableNames names = TableNames.DEFAULT;
+
+    @BeforeAll
+    static void start() throws IOException {
+        postgres = EmbeddedPostgres.builder().setServerConfig("autovacuum", "off").start();
+    }
+
+    @BeforeEach
+    void empty() throws SQLException {
+        execute("DROP SCHEMA IF EXISTS public, \"My Shop\" CASCADE; CREATE SCHEMA public; CREATE SCHEMA \"My Shop\";"
+                + " GRANT USAGE ON SCHEMA public TO public");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyClosedPartitionsGetBTreesTheNewestFirst(boolean renamed) throws SQLException {
+        names = renamed ? new TableNames("My Shop", "outbox_Own-") : names;
+        migrate(1, 4);
+        partition("older", -3);
+        partition("old", -2);
+        partition("open", 0);
+        List.of(-3, -2, 0).forEach(hours -> publish(10, hours));
+
+        retention(owner).run();
+        assertThat(indexes("old", "btree")).hasSize(2);
+        assertThat(indexes("older", "btree")).isEmpty();
+
+        retention(owner).run();
+        retention(owner).run();
+        assertThat(indexes("old", "btree")).hasSize(2);
+        assertThat(indexes("older", "btree")).hasSize(2);
+        assertThat(indexes("open", "btree")).isEmpty();
+    }
+
+    @Test
+    void anOperatorsLookUpsAndErasuresReadLittleOfTheOpenPartition() throws SQLException {
+        migrate(1, 4);
+        partition("open", 0);
+        publish(ROWS, 0);
+        execute("ANALYZE outbox_published");
+        retention(owner).run();
+
+        assertLookUpsReadLittleOf("open");
+    }
+
+    @Test
+    void aRelayThatOwnsNothingKeepsTheBTreesOfTheDefaultPartition() throws SQLException {
+        migrate(1, 3);
+        publish(ROWS, 0);
+        partition("old", -2);
+        publish(10, -2);
+        List<String> before = indexes("default", "btree");
+
+        migrate(4, 4);
+        retention(PostgreSqlRoles.as("outbox_relay", postgres)).run();
+
+        assertThat(indexes("default", "btree")).hasSize(3).isEqualTo(before);
+        assertThat(indexes("default", "brin")).hasSize(1);
+        assertLookUpsReadLittleOf("default");
+    }
+
+    @Test
+    void theMigrationRunsBesideARelay() throws SQLException {
+        migrate(1, 3);
+        partition("old", -2);
+        partition("open", 0);
+        publish(10, -2);
+        Schema schema = schema(owner);
+        OutboxStore store = new JdbcOutboxStore(owner, schema, 1, true);
+        store.open(Set.of("orders"));
+        AtomicInteger settled = new AtomicInteger();
+        AtomicBoolean stop = new AtomicBoolean();
+        CompletableFuture<Void> relay = CompletableFuture.runAsync(() -> {
+            while (!stop.get()) {
+                settled.addAndGet(fireAndSettle(schema, store));
+            }
+        });
+
+        await().until(() -> settled.get() > 5 || relay.isDone());
+        migrate(4, 4);
+        int atMigration = settled.get();
+        await().until(() -> settled.get() > atMigration + 5 || relay.isDone());
+        stop.set(true);
+        relay.join();
+        retention(owner).run();
+
+        assertThat(strings("SELECT sequence FROM outbox_published_open")).hasSize(settled.get()).doesNotHaveDuplicates();
+        assertThat(indexes("open", "btree")).isEmpty();
+        assertThat(indexes("open", "brin")).hasSize(2);
+        assertThat(indexes("old", "btree")).hasSize(2);
+    }
+
+    private int fireAndSettle(Schema schema, OutboxStore store) {
+        try (Connection connection = owner.getConnection()) {
+            DirectCapture.append(connection, schema, 1, OutboxMessage.about("order", "a").type("placed").channel("orders").build());
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+        OutboxStore.Limits limits = new OutboxStore.Limits(10, 1_000, Duration.ofMinutes(1));
+        try (OutboxStore.Claim claim = store.claim(new ShardId("orders", 0), limits).orElseThrow()) {
+            return claim.settle(OutboxStore.Outcome.published(claim.events()));
+        }
+    }
+
+    private void assertLookUpsReadLittleOf(String partition) throws SQLException {
+        execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1)");
+        UUID id = UUID.fromString(strings("SELECT id FROM outbox_published WHERE position = 30000").get(0));
+        AggregateKey aggregate = new AggregateKey("orders", "order", strings("SELECT md5('1234')").get(0));
+        PostgreSqlRoles.as("outbox_operator", postgres);
+        execute("GRANT outbox_operator TO outbox_eraser");
+        DataSource operator = PostgreSqlRoles.as("outbox_eraser", postgres);
+        OperationsDatabase database = new OperationsDatabase(operator, schema(operator));
+        long before = rowsRead(partition);
+
+        assertThat(database.as("ada").show(id)).isPresent();
+        assertThat(database.inspectAs("ada").timeline(aggregate, 50, Optional.empty()).events().items()).hasSize(4);
+        assertThat(database.as("ada").find(EventCriteria.in(EventState.PUBLISHED).aggregateId(aggregate.id()), 50, Optional.empty()).events()).hasSize(4);
+        assertThat(database.as("ada").erase(id, Intent.because("asked")).done()).isTrue();
+        assertThat(database.as("ada").erase(aggregate, false, Intent.because("asked")).done()).isTrue();
+
+        assertThat(rowsRead(partition) - before).as("rows read by a dozen statements").isBetween(1L, ROWS / 2L);
+        assertThat(strings("SELECT COUNT(*) FROM outbox_published_" + partition)).containsExactly(Integer.toString(ROWS - 5));
+    }
+
+    /** A session reports its statistics when it ends. */
+    private long rowsRead(String partition) throws SQLException {
+        await().until(() -> strings("SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend'").size() == 1);
+        return Long.parseLong(strings("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables"
+                        + " WHERE relid = to_regclass('outbox_published_" + partition + "')").get(0));
+    }
+
+    private void migrate(int from, int to) throws SQLException {
+        try (Connection connection = owner.getConnection()) {
+            connection.setAutoCommit(false);
+            for (int version = from; version <= to; version++) {
+                for (String statement : new Scripts(Dialect.of(connection), names).statements(version)) {
+                    Sql.verbatim(connection).execute(statement);
+                }
+            }
+            connection.commit();
+        }
+    }
+
+    private Schema schema(DataSource source) {
+        return new Schema(source, Schema.Mode.VALIDATE, names);
+    }
+
+    private Retention retention(DataSource source) {
+        return new Retention(source, schema(source), new RetentionPeriods(YEAR, YEAR, YEAR), List.of(), System::nanoTime);
+    }
+
+    /** From half an hour before a time to half an hour after it, as a DBA would create it. */
+    private void partition(String suffix, int hours) throws SQLException {
+        List<String> bounds = strings("SELECT date_trunc('second', now()) + (" + hours + " + half) * interval '1 hour' FROM (VALUES (-0.49), (0.49)) v (half)");
+        execute("CREATE TABLE outbox_published_" + suffix + " PARTITION OF outbox_published FOR VALUES FROM ('"
+                + bounds.get(0) + "') TO ('" + bounds.get(1) + "')");
+    }
+
+    /** Four events per aggregate, with ids that are in no order. */
+    private void publish(int rows, int hours) {
+        try {
+            execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
+                    + " schema_version, content_type, occurred_at, published_at) SELECT 'orders', 0, i, gen_random_uuid(),"
+                    + " 'order', md5(CAST(i / 4 AS text)), 'placed', 1, 'text/plain', now(),"
+                    + " now() + interval '" + hours + " hours' FROM generate_series(1, " + rows + ") i");
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private List<String> indexes(String partition, String method) throws SQLException {
+        return strings("SELECT indexrelid FROM pg_index WHERE indrelid = to_regclass('outbox_published_" + partition
+                + "') AND pg_get_indexdef(indexrelid) LIKE '%USING " + method + "%' ORDER BY 1");
+    }
+
+    private List<String> strings(String query) throws SQLException {
+        try (Connection connection = owner.getConnection()) {
+            return Sql.verbatim(connection).strings(names.in(query));
+        }
+    }
+
+    private void execute(String statement) throws SQLException {
+        try (Connection connection = owner.getConnection()) {
+            Sql.verbatim(connection).execute(names.in(statement));
+        }
+    }
+}
