@@ -1,5 +1,6 @@
 package org.eeoutbox.relay;
 
+import org.eeoutbox.internal.SharedPayload;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -64,7 +65,9 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage(
                             "..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..")
                     // Shared with the Kafka connector, which must not depend on the relay.
-                    .and(not(type(KafkaBatchSize.class))));
+                    .and(not(type(KafkaBatchSize.class)))
+                    // Only saves a copy. In the public SPI it would make OutboxMessage mutable.
+                    .and(not(type(SharedPayload.class))));
 
     /** Every binding is instantiated, also in applications that use another broker. */
     @ArchTest

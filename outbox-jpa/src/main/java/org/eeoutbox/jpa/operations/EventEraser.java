@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.operations;
 
+import org.eeoutbox.jpa.jdbc.Where;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +63,8 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
         }
         long deleted = 0;
         for (EventInfo event : events) {
-            deleted += HistoryLookUp.run(sql, lookUp -> lookUp.update(
-"DELETE FROM outbox_published WHERE id = ? AND published_at >= ?",
-event.id(),
-Finder.earliest(event.id())));
+            Where where = Finder.inHistory(event.id());
+deleted += HistoryLookUp.run(sql, lookUp -> lookUp.update("DELETE FROM outbox_published" + where.text(), where.parameters()));
         }
         return deleted == 0
                 ? new Erasure(false, "Event " + id + " is not in the outbox.", Map.of())

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.operations;
 
+import org.eeoutbox.jpa.jdbc.Where;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,13 +53,17 @@ final class Finder {
                 : Instant.EPOCH;
     }
 
+    /** Selects an event's history rows. A time that excludes nothing would only lure PostgreSQL to the index on it. */
+    static Where inHistory(UUID id) {
+        return id.version() == 7 ? Where.of("id = ? AND published_at >= ?", id, earliest(id)) : Where.of("id = ?", id);
+    }
+
     private static Optional<Row> published(Sql sql, UUID id) throws SQLException {
+        Where where = inHistory(id);
         return sql.first(
                 found -> Place.PUBLISHED.row(sql, found),
-                Place.PUBLISHED.select(sql.syntax()) + " WHERE e.id = ? AND e.published_at >= ?"
-                        + " ORDER BY e.published_at DESC" + sql.syntax().limit(1),
-                id,
-                earliest(id));
+                Place.PUBLISHED.select(sql.syntax()) + where.text() + " ORDER BY e.published_at DESC" + sql.syntax().limit(1),
+                where.parameters());
     }
 
     static Optional<EventContent> content(Sql sql, UUID id) throws SQLException {

@@ -211,9 +211,9 @@ class PostgreSqlHistoryIndexesIT {
     private void publish(int rows, int hours) {
         try {
             execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
-                    + " schema_version, content_type, occurred_at, published_at) SELECT 'orders', 0, i, gen_random_uuid(),"
-                    + " 'order', md5(CAST(i / 4 AS text)), 'placed', 1, 'text/plain', now(),"
-                    + " now() + interval '" + hours + " hours' FROM generate_series(1, " + rows + ") i");
+                    + " schema_version, content_type, payload, occurred_at, published_at) SELECT 'orders', 0, i, gen_random_uuid(),"
+                    + " 'order', md5(CAST(i / 4 AS text)), 'placed', 1, 'text/plain', convert_to(repeat('x', 200), 'UTF8'), now(),"
+                    + " now() + interval '" + hours + " hours' - i * interval '1 ms' FROM generate_series(1, " + rows + ") i");
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
