@@ -45,8 +45,18 @@ interface Contender extends AutoCloseable {
     /** Lets the backlog go; returns at once. */
     void go() throws SQLException;
 
-    /** Does at once whatever work on a drained backlog the contender would do later. It counts as part of the drain. */
-    default void finishDeferredWork() throws SQLException {}
+    /** What a contender does for its events some time after publishing them. */
+    interface DeferredWork extends AutoCloseable {
+        void run() throws SQLException;
+
+        @Override
+        default void close() throws SQLException {}
+    }
+
+    /** Prepares the deferred work for as many events as {@link #lay} has left. It counts as part of their drain. */
+    default DeferredWork deferredWork() throws SQLException {
+        return () -> {};
+    }
 
     /** Called when everything has arrived. */
     void halt() throws SQLException;

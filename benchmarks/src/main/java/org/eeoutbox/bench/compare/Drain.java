@@ -1,5 +1,7 @@
 package org.eeoutbox.bench.compare;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,17 +68,12 @@ final class Drain {
     private void drain(Table table, Contender contender, Work work) throws SQLException {
         Topic topic = contenders.get(contender);
         contender.lay(work);
-        topic.begin();
-        Processors processors = new Processors(contender.pids(), broker);
-        contender.go();
-        try {
-            double micros = 1e6 / topic.recordsPerSecond(work.events(), PATIENCE);
-            long drained = System.nanoTime();
-            contender.finishDeferredWork();
-            double deferred = (System.nanoTime() - drained) / 1e3 / work.events();
-            double rate = 1e6 / (micros + deferred);
+        try (Contender.DeferredWork deferred = contender.deferredWork()) {
+            topic.begin();
+            Processors processors = new Processors(contender.pids(), broker);
+            contender.go();
+            double rate = rate(topic, work, deferred);
             table.add(contender.name(), RATE, rate);
-            table.add(contender.name(), "deferred, µs/event", deferred);
             // While its connections are open: what one has used is lost for a moment when it ends.
             processors.report(table, contender.name(), work.events());
             int late = topic.outOfOrder(work.events(), PATIENCE);
@@ -90,5 +87,21 @@ final class Drain {
             contender.halt();
             contender.cleanUp();
         }
+    }
+
+    /** The clock runs from the first record until the last has arrived and the deferred work is done. */
+    private static double rate(Topic topic, Work work, Contender.DeferredWork deferred) {
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            deferred.run();
+            return true;
+        });
+        double seconds = work.events() / topic.recordsPerSecond(work.events(), PATIENCE, new Thread(task)::start);
+        long drained = System.nanoTime();
+        try {
+            task.get();
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IllegalStateException("The deferred work did not finish.", e);
+        }
+        return work.events() / (seconds + (System.nanoTime() - drained) / 1e9);
     }
 }

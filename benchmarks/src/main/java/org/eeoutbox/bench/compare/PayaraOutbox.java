@@ -42,7 +42,7 @@ final class PayaraOutbox implements Writing {
     private final Map<String, String> configuration;
     private final boolean followsLog;
     private final Database database;
-    private final DeferredIndexing indexing;
+    
     private final PayaraMicro server;
 
     /**
@@ -63,7 +63,7 @@ final class PayaraOutbox implements Writing {
         this.configuration = configuration;
         this.followsLog = followsLog;
         this.database = database;
- indexing = new DeferredIndexing(database.source(), new Schema(database.source(), Schema.Mode.VALIDATE, TableNames.DEFAULT));
+ 
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(site.directory().resolve(name))
                 .jvmArgument("-Xmx1g")
@@ -172,7 +172,7 @@ Map.of("URL", database.url(), "user", "postgres", "password", "postgres"), CONNE
     void clear() throws SQLException {
         pause();
         database.execute("TRUNCATE outbox_event, outbox_published");
- indexing.undo();
+ 
     }
 
     /** Events as the capture would have stored them. */
@@ -200,8 +200,8 @@ Map.of("URL", database.url(), "user", "postgres", "password", "postgres"), CONNE
     }
 
     @Override
-    public void finishDeferredWork() throws SQLException {
-        indexing.finish();
+    public DeferredWork deferredWork() throws SQLException {
+return "PT0S".equals(configuration.get("outbox.retention")) ? Writing.super.deferredWork() : new PreviousPartition(database);
     }
 
     @Override

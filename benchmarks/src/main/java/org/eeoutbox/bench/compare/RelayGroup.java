@@ -64,8 +64,8 @@ final class RelayGroup implements Contender {
     }
 
     @Override
-    public void finishDeferredWork() throws SQLException {
-        first.finishDeferredWork();
+    public DeferredWork deferredWork() throws SQLException {
+return first.deferredWork();
     }
 
     @Override

@@ -65,6 +65,11 @@ final class Topic implements AutoCloseable {
      * @throws IllegalStateException if nothing new comes for so long
      */
     double recordsPerSecond(int records, Duration patience) {
+        return recordsPerSecond(records, patience, () -> {});
+    }
+
+    /** The same, and runs something short when the clock starts. */
+    double recordsPerSecond(int records, Duration patience, Runnable atStart) {
         long first = 0;
         long atFirst = 0;
         long last = System.nanoTime();
@@ -76,6 +81,7 @@ final class Topic implements AutoCloseable {
                 if (atLast == 0) {
                     first = now;
                     atFirst = seen;
+ atStart.run();
                 }
                 last = now;
                 atLast = seen;
