@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.dialect;
 
+import java.util.stream.Stream;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.eeoutbox.spi.ShardId;
 
 /** Polls, locks and reads shards. Databases override what they can do better. Thread-safe. */
 public class ClaimReader {
+
+    /** The shard of scheduled events, which no relay claims. */
+    public static final int SCHEDULED = -1;
 
     /** The start of a test for events in shard {@code s}; takes further conditions and a closing bracket. */
     protected static final String HAS_EVENTS =
@@ -61,14 +65,32 @@ public class ClaimReader {
         }
     }
 
-    /** The shards that have work, by one statement. */
+    /** The shards that have work, by one statement. {@link #SCHEDULED} is among them if it has due events. */
     public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
         Where where = Where.in("s.channel", channels);
         return sql.list(
                 row -> new ShardId(row.getString(1), row.getInt(2)),
                 "SELECT s.channel, s.shard" + SHARDS + where.text() + " AND " + ACTIVE + " AND (" + HAS_EVENTS + ") OR "
-                        + HAS_DUE + ")",
-                where.parameters());
+                        + HAS_DUE + ")" + (" UNION ALL " + dueScheduled(sql, "")).repeat(channels.size()),
+                withProbes(channels, where.parameters()));
+    }
+
+    /**
+     * A query for a channel and {@link #SCHEDULED}, if that has due events. Both parameters are the channel, because any planner
+     * makes a range of constants.
+     *
+     * @param more further columns, each after a comma
+     */
+    public static String dueScheduled(Sql sql, String more) {
+        return "SELECT channel, " + SCHEDULED + more + " FROM outbox_channel WHERE channel = ? AND paused_since IS NULL AND"
+                + " (SELECT available_at FROM outbox_waiting WHERE channel = ? AND shard = " + SCHEDULED
+                + " AND available_at <= CURRENT_TIMESTAMP ORDER BY channel, shard, available_at" + sql.syntax().limit(1)
+                + ") IS NOT NULL";
+    }
+
+    /** Adds the parameters of one {@link #dueScheduled} per channel. */
+    protected static Object[] withProbes(Set<String> channels, Object... parameters) {
+        return Stream.concat(Stream.of(parameters), channels.stream().flatMap(channel -> Stream.of(channel, channel))).toArray();
     }
 
     /** Locks a shard without waiting; empty if it is taken, paused or published externally. */

@@ -139,11 +139,21 @@ public final class JdbcOutboxStore implements OutboxStore {
         SqlContext context = schema.context();
         try (Connection connection = connections.pool().getConnection()) {
             Sql sql = context.on(connection);
-            ScheduledEvents.release(sql, schema.dialect(), channels);
-            return new LinkedHashSet<>(reader().pending(sql, channels));
+            Set<ShardId> pending = new LinkedHashSet<>(reader().pending(sql, channels));
+            List<String> due = pending.stream().filter(JdbcOutboxStore::isScheduled).map(ShardId::channel).toList();
+            if (!due.isEmpty()) {
+                ScheduledEvents.release(sql, schema.dialect(), due);
+                pending.addAll(reader().pending(sql, channels));
+                pending.removeIf(JdbcOutboxStore::isScheduled);
+            }
+            return pending;
         } catch (SQLException e) {
             throw failed("poll for pending events", e);
         }
+    }
+
+    private static boolean isScheduled(ShardId shard) {
+        return shard.shard() == ScheduledEvents.SHARD;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.store;
 
+import org.eeoutbox.jpa.dialect.ClaimReader;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ScheduledEvents {
 
     /** The shard of events that can still be cancelled. */
-    public static final int SHARD = -1;
+    public static final int SHARD = ClaimReader.SCHEDULED;
 
     /** The most events that one transaction releases. */
     public static final int BATCH = 1_000;
@@ -36,25 +37,18 @@ public final class ScheduledEvents {
 
     private ScheduledEvents() {}
 
-    /** Those of the channels that have events to release. Each is probed by constants, which any planner makes a range of. */
+    /** Those of the channels that have events to release. */
     public static List<String> dueChannels(Sql sql, Collection<String> channels) throws SQLException {
-        if (channels.isEmpty()) {
-            return List.of();
-        }
-        List<String> probes = new ArrayList<>();
-        List<Object> parameters = new ArrayList<>();
+        List<String> due = new ArrayList<>();
         for (String channel : channels) {
-            probes.add("SELECT channel FROM outbox_channel WHERE channel = ? AND paused_since IS NULL AND"
-                    + " (SELECT available_at FROM outbox_waiting WHERE channel = ? AND " + DUE
-                    + " ORDER BY channel, shard, available_at" + sql.syntax().limit(1) + ") IS NOT NULL");
-            parameters.addAll(List.of(channel, channel));
+            due.addAll(sql.strings(ClaimReader.dueScheduled(sql, ""), channel, channel));
         }
-        return sql.strings(String.join(" UNION ALL ", probes), parameters.toArray());
+        return due;
     }
 
     /** Releases the due events of channels, in transactions on a connection that is in none. */
     static void release(Sql sql, RelayDialect dialect, Collection<String> channels) throws SQLException {
-        for (String channel : dueChannels(sql, channels)) {
+        for (String channel : channels) {
             int released = BATCH;
             for (int batch = 0; batch < MAX_BATCHES && released == BATCH; batch++) {
                 LocalTransaction transaction = new LocalTransaction(sql);
