@@ -34,8 +34,9 @@ final class Topic implements AutoCloseable {
                 .mapToObj(partition -> new TopicPartition(name, partition))
                 .toList();
         broker.createTopic(name, PARTITIONS);
+        // With the default of 64 KiB, Linux drops segments of large fetches on loopback, and TCP resends them after 200 ms.
         consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", broker.bootstrapServers()),
+Map.of("bootstrap.servers", broker.bootstrapServers(), "receive.buffer.bytes", -1),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
