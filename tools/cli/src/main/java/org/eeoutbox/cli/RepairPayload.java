@@ -1,5 +1,7 @@
 package org.eeoutbox.cli;
 
+import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.internal.PayloadFormats;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -34,15 +36,25 @@ record RepairPayload(
             throw new OutboxPayloadException("the event is encrypted, and --content-type would publish it in clear"
                     + " text. Omit that option to encrypt the payload, or add --raw if you mean it");
         }
+        return checked(file, type, newType != null);
+    }
+
+    private static byte[] checked(byte[] file, String type, boolean typeWasGiven) {
         if (JSON.matcher(type).matches()) {
             return JsonFile.toUtf8(file);
         }
         // The type may be that of the application's own PayloadProtector, which is unknown here.
-        if (newType == null && !MAY_BE_JSON.matcher(type).matches() && JsonFile.isJson(file)) {
+        if (!typeWasGiven && !MAY_BE_JSON.matcher(type).matches() && JsonFile.isJson(file)) {
             throw new OutboxPayloadException("the payload is plain JSON, but the event's content type is " + type
                     + ". Encode or encrypt it as the application does, or add --content-type or --raw");
         }
         return file;
+    }
+
+    /** What an encrypted payload contains. */
+    private String typeInside() {
+        String headers = stored.headers().filter(text -> text.contains(PayloadFormats.CONTENT_TYPE_HEADER)).orElse(null);
+        return Headers.fromColumn(headers).getOrDefault(PayloadFormats.CONTENT_TYPE_HEADER, "application/json");
     }
 
     private byte[] encrypted(byte[] file) {
@@ -63,6 +75,6 @@ record RepairPayload(
                             + " --raw if the stored payload is damaged or its key is retired",
                     e);
         }
-        return protector.protect(JsonFile.toUtf8(file));
+        return protector.protect(checked(file, typeInside(), false));
     }
 }

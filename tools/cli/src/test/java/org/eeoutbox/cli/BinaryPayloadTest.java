@@ -86,6 +86,18 @@ class BinaryPayloadTest {
         assertThat(keys.reveal(stored())).isEqualTo(payload);
     }
 
+    @Test
+    void anEncryptedPayloadIsRepairedInTheFormatThatItsHeaderNames() throws Exception {
+        AesGcmProtector keys = AesGcmProtector.withKeys(KEYS);
+        byte[] payload = HexFormat.of().parseHex("0a03616e6e120d0a1b");
+        store(AesGcmProtector.CONTENT_TYPE, keys.protect(new byte[] {1}));
+        Sql.verbatim(connection).update("UPDATE outbox_waiting SET headers = ?", "{\"outbox_content_type\":\"application/protobuf\"}");
+
+        repair(payload);
+
+        assertThat(keys.reveal(stored())).isEqualTo(payload);
+    }
+
     private void store(String contentType, byte[] payload) throws SQLException {
         Sql sql = Sql.verbatim(connection);
         sql.update("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1)");
