@@ -6,17 +6,17 @@ import javax.sql.DataSource;
 import org.eeoutbox.spi.OutboxStore;
 
 /** Loads the second release's store from store.jar: its JdbcOutboxStore and dialects, with the classes that they use. */
-final class SecondRelease extends URLClassLoader {
+public final class SecondRelease extends URLClassLoader {
 
     private static final String STORE = "org.eeoutbox.jpa.store.";
 
-    SecondRelease() {
+    public SecondRelease() {
         super(
                 new URL[] {SecondRelease.class.getResource("/released/b8c7fb19/store.jar")},
                 SecondRelease.class.getClassLoader());
     }
 
-    OutboxStore store(DataSource source, int shards) throws ReflectiveOperationException {
+    public OutboxStore store(DataSource source, int shards) throws ReflectiveOperationException {
         Class<?> mode = loadClass(STORE + "Schema$Mode");
         Class<?> names = loadClass(STORE + "TableNames");
         Object schema = loadClass(STORE + "Schema")

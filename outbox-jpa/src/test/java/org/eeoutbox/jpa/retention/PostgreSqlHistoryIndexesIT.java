@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.retention;
 
+import org.eeoutbox.jpa.capture.SecondRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,7 +49,10 @@ class PostgreSqlHistoryIndexesIT {
     @AutoClose
     private static EmbeddedPostgres postgres;
 
-    private final DataSource owner = postgres.getPostgresDatabase();
+    @AutoClose
+ private final SecondRelease previousRelease = new SecondRelease();
+
+ private final DataSource owner = postgres.getPostgresDatabase();
     private TableNames names = TableNames.DEFAULT;
 
     @BeforeAll
@@ -111,13 +115,13 @@ class PostgreSqlHistoryIndexesIT {
     }
 
     @Test
-    void theMigrationRunsBesideARelay() throws SQLException {
+    void theMigrationRunsBesideARelayOfThePreviousRelease() throws SQLException, ReflectiveOperationException {
         migrate(1, 3);
         partition("old", -2);
         partition("open", 0);
         publish(10, -2);
         Schema schema = schema(owner);
-        OutboxStore store = new JdbcOutboxStore(owner, schema, 1, true);
+        OutboxStore store = previousRelease.store(owner, 1);
         store.open(Set.of("orders"));
         AtomicInteger settled = new AtomicInteger();
         AtomicBoolean stop = new AtomicBoolean();
