@@ -54,7 +54,9 @@ public final class OutboxMessage {
         this.channel = builder.channel == null ? null : MessageChecks.text("channel", builder.channel, MAX_CHANNEL);
         this.contentType = MessageChecks.text("content type", builder.contentType, MAX_CONTENT_TYPE);
         this.payload = builder.payload;
-        this.headers = builder.headers.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(new TreeMap<>(builder.headers));
+        this.headers = builder.headers.isEmpty()
+                ? Collections.emptyMap()
+                : Collections.unmodifiableMap(new TreeMap<>(builder.headers));
         this.availableAt = builder.availableAt;
         this.cancellable = builder.cancellable;
         MessageChecks.headers(type, headers);

@@ -19,7 +19,7 @@ public final class HistoryBenchmark {
 
     private static final int CALLS = 100;
     private static final int SCANS = 9;
- private static final int PAGE = 50;
+    private static final int PAGE = 50;
 
     private HistoryBenchmark() {}
 
@@ -30,8 +30,8 @@ public final class HistoryBenchmark {
                 .config("shared_buffers", "1GB")
                 .config("max_wal_size", "4GB")
                 .config("autovacuum", "off")
- // Only the time of client backends is counted.
- .config("max_parallel_maintenance_workers", "0")
+                // Only the time of client backends is counted.
+                .config("max_parallel_maintenance_workers", "0")
                 .start()) {
             drain(server, rounds, rows / 100);
             lookUps(server, rounds, rows);
@@ -62,8 +62,12 @@ public final class HistoryBenchmark {
                     "%nRandom keys, no time window. History has 100-byte payloads, %d partitions and %d events per aggregate.%n",
                     HistoryTables.PARTITIONS, HistoryTables.EVENTS_PER_AGGREGATE);
             double scan = medianMillis(large, HistoryTables::scan, SCANS);
-            print("The open partition has %,d of the %,d rows. A scan of all takes %.0f ms.%n", large.openRows(), rows, scan);
-            print("| p50 of | %,d rows, ms | %,d rows, ms | ratio | a scan takes longer by |%n|---|---|---|---|---|", rows / 100, rows);
+            print(
+                    "The open partition has %,d of the %,d rows. A scan of all takes %.0f ms.%n",
+                    large.openRows(), rows, scan);
+            print(
+                    "| p50 of | %,d rows, ms | %,d rows, ms | ratio | a scan takes longer by |%n|---|---|---|---|---|",
+                    rows / 100, rows);
             Map<String, Predicate<HistoryTables>> reads = new LinkedHashMap<>();
             reads.put(
                     "overview",
@@ -84,8 +88,11 @@ public final class HistoryBenchmark {
                             .next()
                             .isPresent());
             for (var read : reads.entrySet()) {
-                Pairs time = Pairs.measure(rounds, small, large, tables -> medianMillis(tables, read.getValue(), CALLS));
-                print("| %s | %s | %.0f |", read.getKey(), time.cells((few, many) -> many / few), scan / Spread.median(time.second()));
+                Pairs time =
+                        Pairs.measure(rounds, small, large, tables -> medianMillis(tables, read.getValue(), CALLS));
+                print(
+                        "| %s | %s | %.0f |",
+                        read.getKey(), time.cells((few, many) -> many / few), scan / Spread.median(time.second()));
             }
         }
     }

@@ -44,8 +44,8 @@ final class HistoryTables implements AutoCloseable {
     private final Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(1));
     private final Random random = new Random(1);
     private final DeferredIndexing indexing;
- private boolean indexed = true;
- private int written;
+    private boolean indexed = true;
+    private int written;
     private int history;
 
     HistoryTables(Postgres server, String name) throws SQLException {
@@ -56,7 +56,7 @@ final class HistoryTables implements AutoCloseable {
         store = new JdbcOutboxStore(pool, schema, Drain.SHARDS, true);
         store.open(Set.of("orders"));
         database = new OperationsDatabase(pool, schema);
- indexing = new DeferredIndexing(pool, schema);
+        indexing = new DeferredIndexing(pool, schema);
         partition("now", start.plus(Duration.ofHours(23)), start.plus(Duration.ofDays(2)));
     }
 
@@ -79,7 +79,7 @@ final class HistoryTables implements AutoCloseable {
 
     void dropIndexes() throws SQLException {
         sql.execute("DROP INDEX outbox_published_lookup");
- indexed = false;
+        indexed = false;
     }
 
     /** Reads the whole history for one id, with as many processes as PostgreSQL likes. */
@@ -94,8 +94,11 @@ final class HistoryTables implements AutoCloseable {
 
     /** How many rows lie in partitions that have no B-tree. */
     long openRows() throws SQLException {
-        return sql.first(row -> row.getLong(1), "SELECT COUNT(*) FROM outbox_published WHERE tableoid NOT IN"
-                + " (SELECT indrelid FROM pg_index WHERE pg_get_indexdef(indexrelid) LIKE '%USING btree%')").orElseThrow();
+        return sql.first(
+                        row -> row.getLong(1),
+                        "SELECT COUNT(*) FROM outbox_published WHERE tableoid NOT IN"
+                                + " (SELECT indrelid FROM pg_index WHERE pg_get_indexdef(indexrelid) LIKE '%USING btree%')")
+                .orElseThrow();
     }
 
     /**
@@ -121,9 +124,9 @@ final class HistoryTables implements AutoCloseable {
     /** The backends' CPU time per event, with the deferred indexing. */
     double drainMicros(int events, int aggregates) throws SQLException {
         sql.execute("TRUNCATE outbox_published");
- indexing.undo();
- addPending(events, aggregates);
-OutboxStore.Limits limits = new OutboxStore.Limits(500, 8 << 20, Duration.ofMinutes(1));
+        indexing.undo();
+        addPending(events, aggregates);
+        OutboxStore.Limits limits = new OutboxStore.Limits(500, 8 << 20, Duration.ofMinutes(1));
         long before = cpuNanos();
         int settled = 0;
         for (int shard = 0; shard < Drain.SHARDS; shard++) {
@@ -143,9 +146,9 @@ OutboxStore.Limits limits = new OutboxStore.Limits(500, 8 << 20, Duration.ofMinu
             throw new IllegalStateException("Settled " + settled + " of " + events + " events.");
         }
         if (indexed) {
- indexing.finish();
- }
- return (cpuNanos() - before) / 1e3 / events;
+            indexing.finish();
+        }
+        return (cpuNanos() - before) / 1e3 / events;
     }
 
     private void addPending(int events, int aggregates) throws SQLException {

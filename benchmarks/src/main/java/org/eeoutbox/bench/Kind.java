@@ -10,7 +10,7 @@ public enum Kind {
     ORDERED("one ordered event, `sql`", "ordered", 1, PERSIST),
     ORDER_BY_HAND("an order with a hand-written `em.persist`", "order-by-hand", 1, null),
     ORDER("an order with one ordered event", "order", 1, ORDER_BY_HAND),
- TEN_UNORDERED("ten unordered events", "unordered", 10, UNORDERED),
+    TEN_UNORDERED("ten unordered events", "unordered", 10, UNORDERED),
     TEN_ORDERED("ten ordered events of one aggregate", "ordered", 10, ORDERED),
     TEN_AGGREGATES("ten ordered events of ten aggregates", "aggregates", 10, ORDERED),
     KEY_BY_HAND("a consumer that inserts the key by hand", "key-by-hand", 1, null),

@@ -40,7 +40,8 @@ public final class SharedPayload {
 
     private static VarHandle payloadOf(Class<?> type) {
         try {
-            return MethodHandles.privateLookupIn(type, MethodHandles.lookup()).findVarHandle(type, "payload", byte[].class);
+            return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+                    .findVarHandle(type, "payload", byte[].class);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(type + " has no payload field.", e);
         }

@@ -1,6 +1,5 @@
 package org.eeoutbox.relay;
 
-import org.eeoutbox.internal.SharedPayload;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -12,6 +11,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import org.eeoutbox.internal.KafkaBatchSize;
+import org.eeoutbox.internal.SharedPayload;
 import org.eeoutbox.spi.broker.BrokerBinding;
 
 @AnalyzeClasses(packages = "org.eeoutbox.relay", importOptions = ImportOption.DoNotIncludeTests.class)

@@ -1,11 +1,11 @@
 package org.eeoutbox.jpa;
 
-import org.eeoutbox.internal.SharedPayload;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.SharedPayload;
 import org.eeoutbox.spi.ShardId;
 
 /**

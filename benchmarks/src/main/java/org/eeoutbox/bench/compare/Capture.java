@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import org.eeoutbox.bench.Kind;
 import org.eeoutbox.bench.Samples;
 import org.eeoutbox.lab.Classpath;
-import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
@@ -100,7 +98,8 @@ final class Capture {
             Database database = Database.of(postgres, "postgres").withOutbox();
             List<String> jvm = Arrays.stream(arguments).skip(5).toList();
             try (PayaraMicro server = start(database, Path.of(arguments[4]), directory, jvm)) {
-                new Capture(database, server).printAllKinds(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+                new Capture(database, server)
+                        .printAllKinds(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
             }
         }
     }
@@ -109,7 +108,8 @@ final class Capture {
     static void measure(Lab lab, Table table, int rounds) throws IOException, SQLException {
         Database database = lab.database("storing");
         Path directory = Files.createDirectories(lab.site().directory().resolve("storing"));
-        try (PayaraMicro server = start(database, lab.site().war(), directory, lab.site().jvm())) {
+        try (PayaraMicro server =
+                start(database, lab.site().war(), directory, lab.site().jvm())) {
             new Capture(database, server).measure(table, rounds);
         }
     }
@@ -140,7 +140,7 @@ final class Capture {
     }
 
     private void measure(Table table, int rounds) throws SQLException {
-List<Kind> order = new ArrayList<>(ROWS.keySet());
+        List<Kind> order = new ArrayList<>(ROWS.keySet());
         // In turn, so that none has the advantage of the one before, whose code is partly the same.
         for (int i = 0; i < WARM_UPS; i++) {
             order.forEach(kind -> perSecond(kind, 4, WARM_UP_MILLIS));
@@ -197,8 +197,8 @@ List<Kind> order = new ArrayList<>(ROWS.keySet());
     }
 
     private double perSecond(Kind kind, int connections, int millis) {
-        String[] answer =
-                Web.get(server.uri().resolve(kind.capture() + "/" + kind.request(connections, millis))).split(" ");
+        String[] answer = Web.get(server.uri().resolve(kind.capture() + "/" + kind.request(connections, millis)))
+                .split(" ");
         return Double.parseDouble(answer[0]) * 1e9 / Double.parseDouble(answer[1]);
     }
 }

@@ -194,7 +194,13 @@ final class Lab implements AutoCloseable {
 
     /** The same application as EE Outbox has, without a relay, on another contender's database; the caller's to close. */
     PayaraOutbox writerBeside(Contender peer) throws SQLException {
-        return new PayaraOutbox(peer.name() + "-writer", Map.of("outbox.relay", "off"), false, peer.database().withOutbox(), site, broker);
+        return new PayaraOutbox(
+                peer.name() + "-writer",
+                Map.of("outbox.relay", "off"),
+                false,
+                peer.database().withOutbox(),
+                site,
+                broker);
     }
 
     KafkaBroker kafka() {

@@ -1,7 +1,7 @@
 package org.eeoutbox.bench.compare;
 
-import java.util.stream.IntStream;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.eeoutbox.bench.compare.Traffic.Phase;
 
 /** The highest steady rate at which events arrive soon, and what becomes of a contender that gets a fifth more. */
@@ -83,8 +83,11 @@ final class Overload {
                     contender.name(),
                     phase.perSecond(),
                     written,
- p99,
- IntStream.range(0, 10).mapToObj(tenth -> Math.round(journeys.p99(tenth * phase.events() / 10, (tenth + 1) * phase.events() / 10))).toList());
+                    p99,
+                    IntStream.range(0, 10)
+                            .mapToObj(tenth -> Math.round(
+                                    journeys.p99(tenth * phase.events() / 10, (tenth + 1) * phase.events() / 10)))
+                            .toList());
             // If the writer is too slow, nobody can tell what the relay would have done.
             held = written >= WRITTEN * phase.perSecond() && p99 <= SOON_MILLIS;
         }

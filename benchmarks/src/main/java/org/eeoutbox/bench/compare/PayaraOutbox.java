@@ -1,8 +1,5 @@
 package org.eeoutbox.bench.compare;
 
-import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.bench.DeferredIndexing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +39,7 @@ final class PayaraOutbox implements Writing {
     private final Map<String, String> configuration;
     private final boolean followsLog;
     private final Database database;
-    
+
     private final PayaraMicro server;
 
     /**
@@ -63,7 +60,7 @@ final class PayaraOutbox implements Writing {
         this.configuration = configuration;
         this.followsLog = followsLog;
         this.database = database;
- 
+
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(site.directory().resolve(name))
                 .jvmArgument("-Xmx1g")
@@ -87,8 +84,11 @@ final class PayaraOutbox implements Writing {
     }
 
     static JdbcResource pool(Database database) {
-        return new JdbcResource("jdbc/bench", "org.postgresql.ds.PGSimpleDataSource",
-Map.of("URL", database.url(), "user", "postgres", "password", "postgres"), CONNECTIONS);
+        return new JdbcResource(
+                "jdbc/bench",
+                "org.postgresql.ds.PGSimpleDataSource",
+                Map.of("URL", database.url(), "user", "postgres", "password", "postgres"),
+                CONNECTIONS);
     }
 
     @Override
@@ -172,7 +172,6 @@ Map.of("URL", database.url(), "user", "postgres", "password", "postgres"), CONNE
     void clear() throws SQLException {
         pause();
         database.execute("TRUNCATE outbox_event, outbox_published");
- 
     }
 
     /** Events as the capture would have stored them. */
@@ -201,7 +200,9 @@ Map.of("URL", database.url(), "user", "postgres", "password", "postgres"), CONNE
 
     @Override
     public DeferredWork deferredWork() throws SQLException {
-return "PT0S".equals(configuration.get("outbox.retention")) ? Writing.super.deferredWork() : new PreviousPartition(database);
+        return "PT0S".equals(configuration.get("outbox.retention"))
+                ? Writing.super.deferredWork()
+                : new PreviousPartition(database);
     }
 
     @Override

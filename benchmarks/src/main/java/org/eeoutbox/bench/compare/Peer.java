@@ -30,12 +30,16 @@ final class Peer implements Writing {
                     1,
                     "Debezium Engine 3.7.1 with the Outbox Event Router, pgoutput, poll.interval.ms=10; its rows stay"),
             "debezium-large",
-            new Setup("peers", "org.eeoutbox.bench.peers.PeerMain", 1, "the same with max.batch.size=16384 and max.queue.size=65536"),
+            new Setup(
+                    "peers",
+                    "org.eeoutbox.bench.peers.PeerMain",
+                    1,
+                    "the same with max.batch.size=16384 and max.queue.size=65536"),
             "modulith",
-new Setup(
-"modulith",
-"org.eeoutbox.bench.modulith.ModulithMain",
-100,
+            new Setup(
+                    "modulith",
+                    "org.eeoutbox.bench.modulith.ModulithMain",
+                    100,
                     "Spring Modulith 2.0.3 on Spring Boot 4.0.10, JDBC registry, events-kafka, Boot's 8 threads;"
                             + " keeps no order; a backlog leaves as after a restart"),
             "modulith-listener",

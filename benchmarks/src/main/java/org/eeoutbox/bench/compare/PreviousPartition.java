@@ -20,7 +20,8 @@ final class PreviousPartition implements Contender.DeferredWork {
     PreviousPartition(Database database) throws SQLException {
         this.database = database;
         indexing = new DeferredIndexing(
-                database.source(), new Schema(database.source(), Schema.Mode.CREATE, new TableNames(null, "previous_")));
+                database.source(),
+                new Schema(database.source(), Schema.Mode.CREATE, new TableNames(null, "previous_")));
         database.execute("CREATE TABLE previous_rows PARTITION OF previous_published"
                 + " FOR VALUES FROM (now()) TO (now() + interval '1 day') WITH (autovacuum_enabled = off)");
         database.execute("INSERT INTO previous_rows (" + EventColumns.ALL + ", published_at) SELECT " + EventColumns.ALL
@@ -36,7 +37,8 @@ final class PreviousPartition implements Contender.DeferredWork {
     /** Fails if the work was not done, since the drain would then seem faster than it is. */
     @Override
     public void close() throws SQLException {
-        String indexes = database.text("SELECT COUNT(*) FROM pg_indexes WHERE tablename = 'previous_rows' AND indexdef LIKE '%btree%'");
+        String indexes = database.text(
+                "SELECT COUNT(*) FROM pg_indexes WHERE tablename = 'previous_rows' AND indexdef LIKE '%btree%'");
         database.execute("DROP TABLE previous_rows");
         if (!indexes.equals("2")) {
             throw new IllegalStateException("The previous partition has " + indexes + " B-trees instead of 2.");

@@ -65,7 +65,7 @@ final class RelayGroup implements Contender {
 
     @Override
     public DeferredWork deferredWork() throws SQLException {
-return first.deferredWork();
+        return first.deferredWork();
     }
 
     @Override

@@ -34,9 +34,10 @@ final class Topic implements AutoCloseable {
                 .mapToObj(partition -> new TopicPartition(name, partition))
                 .toList();
         broker.createTopic(name, PARTITIONS);
-        // With the default of 64 KiB, Linux drops segments of large fetches on loopback, and TCP resends them after 200 ms.
+        // With the default of 64 KiB, Linux drops segments of large fetches on loopback, and TCP resends them after 200
+        // ms.
         consumer = new KafkaConsumer<>(
-Map.of("bootstrap.servers", broker.bootstrapServers(), "receive.buffer.bytes", -1),
+                Map.of("bootstrap.servers", broker.bootstrapServers(), "receive.buffer.bytes", -1),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
@@ -82,7 +83,7 @@ Map.of("bootstrap.servers", broker.bootstrapServers(), "receive.buffer.bytes", -
                 if (atLast == 0) {
                     first = now;
                     atFirst = seen;
- atStart.run();
+                    atStart.run();
                 }
                 last = now;
                 atLast = seen;

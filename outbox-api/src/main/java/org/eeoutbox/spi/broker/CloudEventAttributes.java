@@ -1,14 +1,14 @@
 package org.eeoutbox.spi.broker;
 
-import java.util.Optional;
-import org.eeoutbox.internal.SharedPayload;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.SharedPayload;
 
 /**
  * Lists the CloudEvents 1.0 attributes of events, by bare name ({@code id}, not {@code ce_id}). Immutable.

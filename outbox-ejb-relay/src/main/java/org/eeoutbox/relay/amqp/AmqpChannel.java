@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.amqp;
 
-import org.eeoutbox.internal.SharedPayload;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.apache.qpid.proton.amqp.messaging.Data;
 import org.apache.qpid.proton.message.Message;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.SharedPayload;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.ChannelAttributes;

@@ -1,9 +1,8 @@
 package org.eeoutbox.relay.ejb;
 
-import org.eeoutbox.internal.CommittedEvents;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.TransactionPhase;
+import org.eeoutbox.internal.CommittedEvents;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Relay;
@@ -28,7 +27,7 @@ class CommitSignal {
     }
 
     void committed(@Observes CommittedEvents committed) {
- CapturedEvents captured = committed.captured();
+        CapturedEvents captured = committed.captured();
         AdaptiveThrottle adapting = throttle;
         if (adapting != null) {
             captured.commitTime().ifPresent(time -> adapting.committed(time.toNanos(), captured.count()));

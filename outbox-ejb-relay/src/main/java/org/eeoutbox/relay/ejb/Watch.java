@@ -1,9 +1,7 @@
 package org.eeoutbox.relay.ejb;
 
-import org.eeoutbox.internal.CommittedEvents;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -19,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.eeoutbox.internal.CommittedEvents;
 import org.eeoutbox.internal.RelayStatus;
 import org.eeoutbox.internal.SlowCall;
 import org.eeoutbox.relay.RelayLog;
@@ -215,7 +214,7 @@ class Watch implements RelayStatus {
     }
 
     void committed(@Observes CommittedEvents committed) {
- CapturedEvents captured = committed.captured();
+        CapturedEvents captured = committed.captured();
         RelayMetrics counting = metrics;
         // In an EAR those of another outbox come here too.
         if (counting != null && captured.getClass().getClassLoader() == Watch.class.getClassLoader()) {

@@ -64,7 +64,7 @@ final class InMemoryStore implements OutboxStore, Backlog {
     private final Set<ShardId> heldByOthers = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
     private final List<OutboxEvent> settledAhead = new ArrayList<>();
- private Failed lastFailure;
+    private Failed lastFailure;
     private long position;
     private int openClaims;
     private boolean opened;
@@ -142,10 +142,10 @@ final class InMemoryStore implements OutboxStore, Backlog {
     }
 
     synchronized List<OutboxEvent> settledAhead() {
- return List.copyOf(settledAhead);
- }
+        return List.copyOf(settledAhead);
+    }
 
- synchronized Failed lastFailure() {
+    synchronized Failed lastFailure() {
         return lastFailure;
     }
 

@@ -1,7 +1,5 @@
 package org.eeoutbox.jpa.capture;
 
-import org.eeoutbox.internal.Log;
-import org.eeoutbox.internal.CommittedEvents;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -19,6 +17,8 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.CommittedEvents;
+import org.eeoutbox.internal.Log;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.jpa.store.Schema;

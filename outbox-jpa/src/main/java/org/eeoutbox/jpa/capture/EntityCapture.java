@@ -1,19 +1,19 @@
 package org.eeoutbox.jpa.capture;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.metamodel.Metamodel;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.provider.EntityMapping;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the events of an ordinary transaction as {@link EventRow} entities. Thread-safe. */
 @NullMarked

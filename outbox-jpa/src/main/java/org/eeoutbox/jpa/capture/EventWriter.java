@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.capture;
 
-import org.eeoutbox.internal.SharedPayload;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.SharedPayload;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.CallerSql;
@@ -56,7 +56,8 @@ final class EventWriter {
     void persist(EntityManager em, List<PendingEvent> events) {
         if (entities.accepts(em, verbatim, events)) {
             boolean inOneStatement = isOneOrdered(events) && entities.drawsSequence(em);
-            explainConflict(() -> entities.persist(em, events, inOneStatement ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
+            explainConflict(() -> entities.persist(
+                    em, events, inOneStatement ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
         } else {
             write(events);
         }

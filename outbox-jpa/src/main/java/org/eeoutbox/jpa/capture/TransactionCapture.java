@@ -58,7 +58,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
      * Registers both steps. Some servers run a step at once if the transaction is ending already; the net comes later.
      */
     void register(Runnable earlyStep, Runnable afterCommit) {
- this.afterCommit = afterCommit;
+        this.afterCommit = afterCommit;
         ended = true;
         registry.registerInterposedSynchronization(this);
         ended = false;

@@ -1,12 +1,12 @@
 package org.eeoutbox.jpa.dialect;
 
-import java.util.function.UnaryOperator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 

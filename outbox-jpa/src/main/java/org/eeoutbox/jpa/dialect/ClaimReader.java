@@ -1,11 +1,11 @@
 package org.eeoutbox.jpa.dialect;
 
-import java.util.stream.Stream;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
@@ -82,15 +82,18 @@ public class ClaimReader {
      * @param more further columns, each after a comma
      */
     public static String dueScheduled(Sql sql, String more) {
-        return "SELECT channel, " + SCHEDULED + more + " FROM outbox_channel WHERE channel = ? AND paused_since IS NULL AND"
+        return "SELECT channel, " + SCHEDULED + more
+                + " FROM outbox_channel WHERE channel = ? AND paused_since IS NULL AND"
                 + " (SELECT available_at FROM outbox_waiting WHERE channel = ? AND shard = " + SCHEDULED
-                + " AND available_at <= CURRENT_TIMESTAMP ORDER BY channel, shard, available_at" + sql.syntax().limit(1)
+                + " AND available_at <= CURRENT_TIMESTAMP ORDER BY channel, shard, available_at"
+                + sql.syntax().limit(1)
                 + ") IS NOT NULL";
     }
 
     /** Adds the parameters of one {@link #dueScheduled} per channel. */
     protected static Object[] withProbes(Set<String> channels, Object... parameters) {
-        return Stream.concat(Stream.of(parameters), channels.stream().flatMap(channel -> Stream.of(channel, channel))).toArray();
+        return Stream.concat(Stream.of(parameters), channels.stream().flatMap(channel -> Stream.of(channel, channel)))
+                .toArray();
     }
 
     /** Locks a shard without waiting; empty if it is taken, paused or published externally. */

@@ -70,7 +70,9 @@ final class AggregateRows {
         boolean inbox = table.equals(INBOX);
         Object[] parameters = inbox ? new Object[] {aggregate.type(), aggregate.id()} : key();
         String query = "SELECT COUNT(*) FROM " + table + (inbox ? ANY_CHANNEL : KEY);
-        return HistoryLookUp.runIf(table.equals(HISTORY), sql, lookUp -> lookUp.first(row -> row.getLong(1), query, parameters)).orElseThrow();
+        return HistoryLookUp.runIf(
+                        table.equals(HISTORY), sql, lookUp -> lookUp.first(row -> row.getLong(1), query, parameters))
+                .orElseThrow();
     }
 
     /** Whether the type has a counter on the channel, or the aggregate has or had events. Unordered ones have no counter. */
@@ -123,7 +125,8 @@ final class AggregateRows {
         record Published(long position, Instant at) {}
         List<Published> page = sql.list(
                 row -> new Published(row.getLong(1), requireNonNull(sql.instant(row, 2))),
-                "SELECT position, published_at FROM " + HISTORY + KEY + " AND COALESCE(published_at, published_at) <= ? ORDER BY position"
+                "SELECT position, published_at FROM " + HISTORY + KEY
+                        + " AND COALESCE(published_at, published_at) <= ? ORDER BY position"
                         + sql.syntax().limit(STEP),
                 key(until));
         if (page.isEmpty()) {

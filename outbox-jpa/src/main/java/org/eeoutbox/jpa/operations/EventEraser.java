@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations;
 
-import org.eeoutbox.jpa.jdbc.Where;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventInfo;
@@ -64,7 +64,8 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
         long deleted = 0;
         for (EventInfo event : events) {
             Where where = Finder.inHistory(event.id());
-deleted += HistoryLookUp.run(sql, lookUp -> lookUp.update("DELETE FROM outbox_published" + where.text(), where.parameters()));
+            deleted += HistoryLookUp.run(
+                    sql, lookUp -> lookUp.update("DELETE FROM outbox_published" + where.text(), where.parameters()));
         }
         return deleted == 0
                 ? new Erasure(false, "Event " + id + " is not in the outbox.", Map.of())

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations;
 
-import org.eeoutbox.jpa.jdbc.Where;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
@@ -24,9 +24,15 @@ final class Finder {
 
     static List<Row> page(Sql sql, EventCriteria criteria, Conditions conditions, int limit) throws SQLException {
         Place place = Place.of(criteria.state());
-        String query = place.selectList(sql.syntax()) + conditions.where() + Position.order(place) + sql.syntax().limit(limit);
+        String query = place.selectList(sql.syntax())
+                + conditions.where()
+                + Position.order(place)
+                + sql.syntax().limit(limit);
         boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
-        return HistoryLookUp.runIf(place == Place.PUBLISHED && byKey, sql, lookUp -> lookUp.list(found -> place.row(sql, found), query, conditions.parameters()));
+        return HistoryLookUp.runIf(
+                place == Place.PUBLISHED && byKey,
+                sql,
+                lookUp -> lookUp.list(found -> place.row(sql, found), query, conditions.parameters()));
     }
 
     /** Finds an event that is not history, wherever it is. */
@@ -62,7 +68,8 @@ final class Finder {
         Where where = inHistory(id);
         return sql.first(
                 found -> Place.PUBLISHED.row(sql, found),
-                Place.PUBLISHED.select(sql.syntax()) + where.text() + " ORDER BY e.published_at DESC" + sql.syntax().limit(1),
+                Place.PUBLISHED.select(sql.syntax()) + where.text() + " ORDER BY e.published_at DESC"
+                        + sql.syntax().limit(1),
                 where.parameters());
     }
 

@@ -1,9 +1,5 @@
 package org.eeoutbox.jpa.provider;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.eeoutbox.jpa.jdbc.CallerSql;
-import java.util.Optional;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -14,10 +10,14 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Schema;
 
@@ -74,18 +74,25 @@ final class EclipseLinkMapping {
 
     /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */
     private void insertBy(String insert, Schema schema) throws ReflectiveOperationException {
-        call(get(descriptor, "getQueryManager"), "setInsertSQLString", String.class, schema.captureContext().text(insert));
+        call(
+                get(descriptor, "getQueryManager"),
+                "setInsertSQLString",
+                String.class,
+                schema.captureContext().text(insert));
     }
 
     private static String plainInsert(Dialect dialect) {
         return Stream.of(EventColumns.CAPTURED.split(", "))
                 .map(column -> value(dialect, column))
-                .collect(Collectors.joining(", ", "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") VALUES (", ")"));
+                .collect(Collectors.joining(
+                        ", ", "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") VALUES (", ")"));
     }
 
     /** Some versions bind a UUID as text. */
     private static String value(Dialect dialect, String column) {
-        return column.equals("id") && dialect.hasUuidType() ? dialect.uuidParameter().replace("?", "#id") : "#" + column;
+        return column.equals("id") && dialect.hasUuidType()
+                ? dialect.uuidParameter().replace("?", "#id")
+                : "#" + column;
     }
 
     private void storeIdAsBytes(Dialect dialect) throws ReflectiveOperationException {

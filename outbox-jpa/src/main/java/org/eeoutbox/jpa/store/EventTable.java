@@ -4,17 +4,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.Sequences;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.BlockedAggregates.Key;
@@ -27,8 +22,6 @@ public final class EventTable {
 
     /** The newest format of rows that this release understands. */
     static final int FORMAT = 1;
-
-    
 
     /**
      * A row as it was read.

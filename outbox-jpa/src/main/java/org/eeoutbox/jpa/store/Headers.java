@@ -1,10 +1,10 @@
 package org.eeoutbox.jpa.store;
 
-import jakarta.json.JsonReaderFactory;
-import jakarta.json.JsonBuilderFactory;
 import jakarta.json.Json;
+import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.store;
 
-import java.util.IdentityHashMap;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +140,10 @@ public final class JdbcOutboxStore implements OutboxStore {
         try (Connection connection = connections.pool().getConnection()) {
             Sql sql = context.on(connection);
             Set<ShardId> pending = new LinkedHashSet<>(reader().pending(sql, channels));
-            List<String> due = pending.stream().filter(JdbcOutboxStore::isScheduled).map(ShardId::channel).toList();
+            List<String> due = pending.stream()
+                    .filter(JdbcOutboxStore::isScheduled)
+                    .map(ShardId::channel)
+                    .toList();
             if (!due.isEmpty()) {
                 ScheduledEvents.release(sql, schema.dialect(), due);
                 pending.addAll(reader().pending(sql, channels));
@@ -374,7 +377,8 @@ public final class JdbcOutboxStore implements OutboxStore {
         @Override
         public void settleAhead(Collection<Claimed> acked) {
             requireOpen();
-            List<Claimed> plain = acked.stream().filter(each -> ((Row) each).isPlain()).toList();
+            List<Claimed> plain =
+                    acked.stream().filter(each -> ((Row) each).isPlain()).toList();
             write(Outcome.published(plain), List.of());
             settledAhead.addAll(plain);
         }
@@ -383,7 +387,9 @@ public final class JdbcOutboxStore implements OutboxStore {
         public int settle(Outcome outcome) {
             requireOpen();
             part();
-            List<Claimed> rest = outcome.published().stream().filter(each -> !settledAhead.contains(each)).toList();
+            List<Claimed> rest = outcome.published().stream()
+                    .filter(each -> !settledAhead.contains(each))
+                    .toList();
             write(new Outcome(rest, outcome.failed()), parked);
             transaction.endUnlessClaimed("settle events of " + shard);
             return found;

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.store;
 
 import static java.util.Objects.requireNonNull;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -79,14 +80,24 @@ final class RowReader implements Sql.Mapper<Row> {
                 row.getLong(at.position));
         String reason = row.getString(at.reason);
         Instant availableAt = reason == null ? null : syntax.instant(row, row.findColumn("available_at"));
-        return new Row(event, aggregate, row.getInt(at.attempts), Optional.ofNullable(fault), reason, availableAt, block, false, null);
+        return new Row(
+                event,
+                aggregate,
+                row.getInt(at.attempts),
+                Optional.ofNullable(fault),
+                reason,
+                availableAt,
+                block,
+                false,
+                null);
     }
 
     static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
         return message(row, new ContentColumns(row), builder(Key.of(row), channel, ordered));
     }
 
-    private static OutboxMessage message(ResultSet row, ContentColumns at, OutboxMessage.Builder message) throws SQLException {
+    private static OutboxMessage message(ResultSet row, ContentColumns at, OutboxMessage.Builder message)
+            throws SQLException {
         message.type(row.getString(at.type)).version(row.getInt(at.version)).contentType(row.getString(at.contentType));
         String headers = row.getString(at.headers);
         if (headers != null) {
@@ -101,12 +112,15 @@ final class RowReader implements Sql.Mapper<Row> {
         try {
             return builder(aggregate, shard.channel(), ordered).type(UNREADABLE).build();
         } catch (OutboxException | IllegalArgumentException e) {
-            return builder(new Key(UNREADABLE, UNREADABLE), shard.channel(), ordered).type(UNREADABLE).build();
+            return builder(new Key(UNREADABLE, UNREADABLE), shard.channel(), ordered)
+                    .type(UNREADABLE)
+                    .build();
         }
     }
 
     private static OutboxMessage.Builder builder(Key aggregate, String channel, boolean ordered) {
-        OutboxMessage.Builder message = OutboxMessage.about(aggregate.type(), aggregate.id()).channel(channel);
+        OutboxMessage.Builder message =
+                OutboxMessage.about(aggregate.type(), aggregate.id()).channel(channel);
         return ordered ? message : message.unordered();
     }
 

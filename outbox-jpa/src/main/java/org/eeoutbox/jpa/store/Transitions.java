@@ -219,8 +219,7 @@ public final class Transitions {
         BlockedAggregates blocks = BlockedAggregates.read(0, sql, shard);
         String query = "SELECT " + ALL + ", " + ClaimReader.Source.EVENTS.extra() + " FROM outbox_event WHERE id = ?"
                 + " AND channel IN (SELECT channel FROM outbox_channel WHERE " + Publisher.RELAY.condition() + ")";
-        Row row = sql.first(new RowReader(dialect, shard, blocks), query, id)
-                .orElse(null);
+        Row row = sql.first(new RowReader(dialect, shard, blocks), query, id).orElse(null);
         if (row != null && !row.isHeld() && !(row.isOrdered() && hasPredecessor(row.aggregate(), row.event()))) {
             fail(new Failed(row, false, "withdrawn", "An operator took it from the relay.", retryAfter, true));
         }

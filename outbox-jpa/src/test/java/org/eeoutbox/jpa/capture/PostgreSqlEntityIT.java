@@ -1,21 +1,22 @@
 package org.eeoutbox.jpa.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.eeoutbox.jpa.store.Schema;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.Map;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
+
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.store.Schema;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PostgreSqlEntityIT extends EntityContract {
 
@@ -65,7 +66,8 @@ class PostgreSqlEntityIT extends EntityContract {
         }
 
         assertThat(strings("SELECT sequence FROM outbox_event ORDER BY position"))
-                .isEqualTo(IntStream.rangeClosed(1, 81).mapToObj(Integer::toString).toList());
+                .isEqualTo(
+                        IntStream.rangeClosed(1, 81).mapToObj(Integer::toString).toList());
     }
 
     @ParameterizedTest
@@ -79,7 +81,9 @@ class PostgreSqlEntityIT extends EntityContract {
             application.commit(event(message("new")));
         }
 
-        assertThat(strings("SELECT sequence FROM outbox_event ORDER BY position")).containsExactly("1", null, "1000001", "2000001");
-        assertThat(strings("SELECT aggregateid FROM outbox_aggregate ORDER BY 1")).containsExactly("new", "old");
+        assertThat(strings("SELECT sequence FROM outbox_event ORDER BY position"))
+                .containsExactly("1", null, "1000001", "2000001");
+        assertThat(strings("SELECT aggregateid FROM outbox_aggregate ORDER BY 1"))
+                .containsExactly("new", "old");
     }
 }

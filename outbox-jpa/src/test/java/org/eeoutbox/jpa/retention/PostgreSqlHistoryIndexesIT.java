@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.retention;
 
-import org.eeoutbox.jpa.capture.SecondRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,11 +19,11 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.PostgreSqlRoles;
 import org.eeoutbox.jpa.capture.DirectCapture;
+import org.eeoutbox.jpa.capture.SecondRelease;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.schema.Scripts;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.AggregateKey;
@@ -50,14 +49,15 @@ class PostgreSqlHistoryIndexesIT {
     private static EmbeddedPostgres postgres;
 
     @AutoClose
- private final SecondRelease previousRelease = new SecondRelease();
+    private final SecondRelease previousRelease = new SecondRelease();
 
- private final DataSource owner = postgres.getPostgresDatabase();
+    private final DataSource owner = postgres.getPostgresDatabase();
     private TableNames names = TableNames.DEFAULT;
 
     @BeforeAll
     static void start() throws IOException {
-        postgres = EmbeddedPostgres.builder().setServerConfig("autovacuum", "off").start();
+        postgres =
+                EmbeddedPostgres.builder().setServerConfig("autovacuum", "off").start();
     }
 
     @BeforeEach
@@ -139,7 +139,9 @@ class PostgreSqlHistoryIndexesIT {
         relay.join();
         retention(owner).run();
 
-        assertThat(strings("SELECT sequence FROM outbox_published_open")).hasSize(settled.get()).doesNotHaveDuplicates();
+        assertThat(strings("SELECT sequence FROM outbox_published_open"))
+                .hasSize(settled.get())
+                .doesNotHaveDuplicates();
         assertThat(indexes("open", "btree")).isEmpty();
         assertThat(indexes("open", "brin")).hasSize(2);
         assertThat(indexes("old", "btree")).hasSize(2);
@@ -147,20 +149,30 @@ class PostgreSqlHistoryIndexesIT {
 
     private int fireAndSettle(Schema schema, OutboxStore store) {
         try (Connection connection = owner.getConnection()) {
-            DirectCapture.append(connection, schema, 1, OutboxMessage.about("order", "a").type("placed").channel("orders").build());
+            DirectCapture.append(
+                    connection,
+                    schema,
+                    1,
+                    OutboxMessage.about("order", "a")
+                            .type("placed")
+                            .channel("orders")
+                            .build());
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
         OutboxStore.Limits limits = new OutboxStore.Limits(10, 1_000, Duration.ofMinutes(1));
-        try (OutboxStore.Claim claim = store.claim(new ShardId("orders", 0), limits).orElseThrow()) {
+        try (OutboxStore.Claim claim =
+                store.claim(new ShardId("orders", 0), limits).orElseThrow()) {
             return claim.settle(OutboxStore.Outcome.published(claim.events()));
         }
     }
 
     private void assertLookUpsReadLittleOf(String partition) throws SQLException {
         execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1)");
-        UUID id = UUID.fromString(strings("SELECT id FROM outbox_published WHERE position = 30000").get(0));
-        AggregateKey aggregate = new AggregateKey("orders", "order", strings("SELECT md5('1234')").get(0));
+        UUID id = UUID.fromString(strings("SELECT id FROM outbox_published WHERE position = 30000")
+                .get(0));
+        AggregateKey aggregate = new AggregateKey(
+                "orders", "order", strings("SELECT md5('1234')").get(0));
         PostgreSqlRoles.as("outbox_operator", postgres);
         execute("GRANT outbox_operator TO outbox_eraser");
         DataSource operator = PostgreSqlRoles.as("outbox_eraser", postgres);
@@ -168,20 +180,36 @@ class PostgreSqlHistoryIndexesIT {
         long before = rowsRead(partition);
 
         assertThat(database.as("ada").show(id)).isPresent();
-        assertThat(database.inspectAs("ada").timeline(aggregate, 50, Optional.empty()).events().items()).hasSize(4);
-        assertThat(database.as("ada").find(EventCriteria.in(EventState.PUBLISHED).aggregateId(aggregate.id()), 50, Optional.empty()).events()).hasSize(4);
+        assertThat(database.inspectAs("ada")
+                        .timeline(aggregate, 50, Optional.empty())
+                        .events()
+                        .items())
+                .hasSize(4);
+        assertThat(database.as("ada")
+                        .find(EventCriteria.in(EventState.PUBLISHED).aggregateId(aggregate.id()), 50, Optional.empty())
+                        .events())
+                .hasSize(4);
         assertThat(database.as("ada").erase(id, Intent.because("asked")).done()).isTrue();
-        assertThat(database.as("ada").erase(aggregate, false, Intent.because("asked")).done()).isTrue();
+        assertThat(database.as("ada")
+                        .erase(aggregate, false, Intent.because("asked"))
+                        .done())
+                .isTrue();
 
-        assertThat(rowsRead(partition) - before).as("rows read by a dozen statements").isBetween(1L, ROWS / 2L);
-        assertThat(strings("SELECT COUNT(*) FROM outbox_published_" + partition)).containsExactly(Integer.toString(ROWS - 5));
+        assertThat(rowsRead(partition) - before)
+                .as("rows read by a dozen statements")
+                .isBetween(1L, ROWS / 2L);
+        assertThat(strings("SELECT COUNT(*) FROM outbox_published_" + partition))
+                .containsExactly(Integer.toString(ROWS - 5));
     }
 
     /** A session reports its statistics when it ends. */
     private long rowsRead(String partition) throws SQLException {
-        await().until(() -> strings("SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend'").size() == 1);
+        await().until(() -> strings("SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend'")
+                        .size()
+                == 1);
         return Long.parseLong(strings("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables"
-                        + " WHERE relid = to_regclass('outbox_published_" + partition + "')").get(0));
+                        + " WHERE relid = to_regclass('outbox_published_" + partition + "')")
+                .get(0));
     }
 
     private void migrate(int from, int to) throws SQLException {
@@ -201,12 +229,14 @@ class PostgreSqlHistoryIndexesIT {
     }
 
     private Retention retention(DataSource source) {
-        return new Retention(source, schema(source), new RetentionPeriods(YEAR, YEAR, YEAR), List.of(), System::nanoTime);
+        return new Retention(
+                source, schema(source), new RetentionPeriods(YEAR, YEAR, YEAR), List.of(), System::nanoTime);
     }
 
     /** From half an hour before a time to half an hour after it, as a DBA would create it. */
     private void partition(String suffix, int hours) throws SQLException {
-        List<String> bounds = strings("SELECT date_trunc('second', now()) + (" + hours + " + half) * interval '1 hour' FROM (VALUES (-0.49), (0.49)) v (half)");
+        List<String> bounds = strings("SELECT date_trunc('second', now()) + (" + hours
+                + " + half) * interval '1 hour' FROM (VALUES (-0.49), (0.49)) v (half)");
         execute("CREATE TABLE outbox_published_" + suffix + " PARTITION OF outbox_published FOR VALUES FROM ('"
                 + bounds.get(0) + "') TO ('" + bounds.get(1) + "')");
     }
@@ -217,7 +247,8 @@ class PostgreSqlHistoryIndexesIT {
             execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
                     + " schema_version, content_type, payload, occurred_at, published_at) SELECT 'orders', 0, i, gen_random_uuid(),"
                     + " 'order', md5(CAST(i / 4 AS text)), 'placed', 1, 'text/plain', convert_to(repeat('x', 200), 'UTF8'), now(),"
-                    + " now() + interval '" + hours + " hours' - i * interval '1 ms' FROM generate_series(1, " + rows + ") i");
+                    + " now() + interval '" + hours + " hours' - i * interval '1 ms' FROM generate_series(1, " + rows
+                    + ") i");
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -1,11 +1,11 @@
 package org.eeoutbox.cli;
 
-import org.eeoutbox.jpa.store.Headers;
-import org.eeoutbox.internal.PayloadFormats;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.jspecify.annotations.NullMarked;
@@ -53,7 +53,9 @@ record RepairPayload(
 
     /** What an encrypted payload contains. */
     private String typeInside() {
-        String headers = stored.headers().filter(text -> text.contains(PayloadFormats.CONTENT_TYPE_HEADER)).orElse(null);
+        String headers = stored.headers()
+                .filter(text -> text.contains(PayloadFormats.CONTENT_TYPE_HEADER))
+                .orElse(null);
         return Headers.fromColumn(headers).getOrDefault(PayloadFormats.CONTENT_TYPE_HEADER, "application/json");
     }
 

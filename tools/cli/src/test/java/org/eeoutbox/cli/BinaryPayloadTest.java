@@ -91,7 +91,8 @@ class BinaryPayloadTest {
         AesGcmProtector keys = AesGcmProtector.withKeys(KEYS);
         byte[] payload = HexFormat.of().parseHex("0a03616e6e120d0a1b");
         store(AesGcmProtector.CONTENT_TYPE, keys.protect(new byte[] {1}));
-        Sql.verbatim(connection).update("UPDATE outbox_waiting SET headers = ?", "{\"outbox_content_type\":\"application/protobuf\"}");
+        Sql.verbatim(connection)
+                .update("UPDATE outbox_waiting SET headers = ?", "{\"outbox_content_type\":\"application/protobuf\"}");
 
         repair(payload);
 

@@ -133,7 +133,8 @@ abstract class ClaimContract {
 
         claim.settleAhead(claim.events().subList(0, 1));
         assertThat(another().claim(SHARD, LIMITS)).isEmpty();
-        assertThat(claim.settle(Outcome.published(claim.events().subList(0, 2)))).isEqualTo(2);
+        assertThat(claim.settle(Outcome.published(claim.events().subList(0, 2))))
+                .isEqualTo(2);
 
         try (Claim after = another().claim(SHARD, LIMITS).orElseThrow()) {
             assertThat(texts(after)).containsExactly("a3");

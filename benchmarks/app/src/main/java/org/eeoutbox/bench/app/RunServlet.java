@@ -49,8 +49,8 @@ public class RunServlet extends HttpServlet {
                     case "ordered" -> () -> writer.ordered(events);
                     case "aggregates" -> () -> writer.aggregates(events);
                     case "order-by-hand" -> writer::orderByHand;
- case "order" -> writer::orderWithEvent;
- case "key-by-hand" -> () -> writer.keyByHand();
+                    case "order" -> writer::orderWithEvent;
+                    case "key-by-hand" -> () -> writer.keyByHand();
                     case "idempotent" ->
                         () -> writer.consume(ReceivedEvent.of(
                                 UuidCreator.getTimeOrderedEpoch().toString()));

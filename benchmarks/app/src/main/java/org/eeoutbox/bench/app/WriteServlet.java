@@ -33,7 +33,11 @@ public class WriteServlet extends HttpServlet {
                 number(request, "rate"),
                 number(request, "together"));
         try {
-            response.getWriter().print(Pacer.run(threads, pace, request.getParameter("debezium") == null ? writer::write : writer::writeForDebezium));
+            response.getWriter()
+                    .print(Pacer.run(
+                            threads,
+                            pace,
+                            request.getParameter("debezium") == null ? writer::write : writer::writeForDebezium));
         } catch (ExecutionException e) {
             throw new ServletException(e.getCause());
         } catch (InterruptedException e) {

@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.app;
 
-import java.util.UUID;
 import com.github.f4b6a3.uuid.UuidCreator;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.ReceivedEvent;
@@ -29,8 +29,8 @@ public class Writer {
 
     private static final int AGGREGATES = 10_000;
     private static final int SHARDS = 8;
- private static final int PRODUCTS = 1_000;
- private static final int PRODUCTS_READ = 46;
+    private static final int PRODUCTS = 1_000;
+    private static final int PRODUCTS_READ = 46;
 
     private final Jsonb jsonb = JsonbBuilder.create();
 
@@ -53,7 +53,12 @@ public class Writer {
 
     private void persistRow(String id) {
         byte[] payload = jsonb.toJson(new Unordered(id, 1, order())).getBytes(StandardCharsets.UTF_8);
-        em.persist(new PlainRow(UuidCreator.getTimeOrderedEpoch(), Math.floorMod(id.hashCode(), SHARDS), id, payload, OffsetDateTime.now(ZoneOffset.UTC)));
+        em.persist(new PlainRow(
+                UuidCreator.getTimeOrderedEpoch(),
+                Math.floorMod(id.hashCode(), SHARDS),
+                id,
+                payload,
+                OffsetDateTime.now(ZoneOffset.UTC)));
     }
 
     /** Places an order, and writes its event as a team without an outbox would. */
@@ -71,7 +76,8 @@ public class Writer {
     /** Leaves 50 managed entities: 46 products, the order and its three lines. */
     private String placeOrder() {
         int first = ThreadLocalRandom.current().nextInt(PRODUCTS - PRODUCTS_READ);
-        List<Product> products = em.createQuery("SELECT p FROM Product p WHERE p.id >= :first AND p.id < :last", Product.class)
+        List<Product> products = em.createQuery(
+                        "SELECT p FROM Product p WHERE p.id >= :first AND p.id < :last", Product.class)
                 .setParameter("first", first)
                 .setParameter("last", first + PRODUCTS_READ)
                 .getResultList();
@@ -102,7 +108,8 @@ public class Writer {
     public void writeForDebezium(List<Pacer.Event> events) {
         for (Pacer.Event event : events) {
             String json = jsonb.toJson(new Ordered(event.aggregate(), event.number(), Orders.sample(event.number())));
-            em.persist(new DebeziumRow(UuidCreator.getTimeOrderedEpoch(), event.aggregate(), json.getBytes(StandardCharsets.UTF_8)));
+            em.persist(new DebeziumRow(
+                    UuidCreator.getTimeOrderedEpoch(), event.aggregate(), json.getBytes(StandardCharsets.UTF_8)));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.peers;
 
-import java.util.Map;
 import com.zaxxer.hikari.HikariDataSource;
 import io.debezium.embedded.Connect;
 import io.debezium.engine.ChangeEvent;
@@ -16,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -53,7 +53,7 @@ final class Debezium implements Peer {
                 + " aggregateid varchar(255) NOT NULL, type varchar(255) NOT NULL, payload bytea)");
         settings.putAll(settings(target.port(), target.database(), "outboxevent"));
         settings.putAll(tuning);
- settings.setProperty("transforms", "outbox");
+        settings.setProperty("transforms", "outbox");
         settings.setProperty("transforms.outbox.type", "io.debezium.transforms.outbox.EventRouter");
         // So that the slot is there before the first backlog; an engine that has not streamed yet does not stop.
         go();

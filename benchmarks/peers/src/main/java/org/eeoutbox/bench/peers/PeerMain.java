@@ -36,7 +36,8 @@ public final class PeerMain {
                 switch (args[0]) {
                     case "gruelbox" -> new Gruelbox(target);
                     case "debezium" -> new Debezium(target, Map.of());
- case "debezium-large" -> new Debezium(target, Map.of("max.batch.size", "16384", "max.queue.size", "65536"));
+                    case "debezium-large" ->
+                        new Debezium(target, Map.of("max.batch.size", "16384", "max.queue.size", "65536"));
                     default -> throw new IllegalArgumentException("No such peer: " + args[0]);
                 },
                 args);

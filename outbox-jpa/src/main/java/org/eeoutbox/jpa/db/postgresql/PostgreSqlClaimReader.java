@@ -72,14 +72,24 @@ final class PostgreSqlClaimReader extends ClaimReader {
                     return shard;
                 },
                 PENDING + (" UNION ALL " + dueScheduled(sql, ", FALSE")).repeat(channels.size()),
-withProbes(channels, array(sql, "varchar", slices, slice -> slice.bound().shard().channel()),
-                array(sql, "integer", slices, slice -> slice.bound().shard().shard()),
-                array(sql, "bigint", slices, slice -> slice.bound().number()),
-                array(sql, "varchar", slices, slice -> slice.bound().server()),
-                array(sql, "bigint", slices, slice -> slice.bound().from()),
-                array(sql, "bigint", slices, Slice::from),
-                array(sql, "bigint", slices, Slice::to),
-                array(sql, "varchar", channels, channel -> channel)));
+                withProbes(
+                        channels,
+                        array(
+                                sql,
+                                "varchar",
+                                slices,
+                                slice -> slice.bound().shard().channel()),
+                        array(
+                                sql,
+                                "integer",
+                                slices,
+                                slice -> slice.bound().shard().shard()),
+                        array(sql, "bigint", slices, slice -> slice.bound().number()),
+                        array(sql, "varchar", slices, slice -> slice.bound().server()),
+                        array(sql, "bigint", slices, slice -> slice.bound().from()),
+                        array(sql, "bigint", slices, Slice::from),
+                        array(sql, "bigint", slices, Slice::to),
+                        array(sql, "varchar", channels, channel -> channel)));
         bounds.seen(slices, below, System.nanoTime() - begin);
         return pending;
     }

@@ -41,7 +41,8 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         List<Finding> findings = new ArrayList<>(deferred ? List.of() : Diagnostics.super.indexes(sql, dialect, names));
         if (deferred && !dialect.exists(sql.connection(), names, "outbox_published_lookup")) {
             findings.add(Finding.warning(
-                    "The index " + names.value("outbox_published_lookup") + " is missing, so look-ups scan recent history.",
+                    "The index " + names.value("outbox_published_lookup")
+                            + " is missing, so look-ups scan recent history.",
                     "Create it as shown by 'outboxctl schema print --from-version 3'."));
         }
         for (String key : HistoryIndexes.KEYS) {
@@ -54,7 +55,12 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
                         partitions.stream()
                                 .map(name -> "\nCREATE INDEX CONCURRENTLY ON " + name + " (" + key + ");")
                                 .collect(Collectors.joining(
-                                        "", (deferred ? "A relay that owns a closed partition indexes it, one a minute." : "Dated partitions expire by themselves.") + " Or run as their owner:", ""))));
+                                        "",
+                                        (deferred
+                                                        ? "A relay that owns a closed partition indexes it, one a minute."
+                                                        : "Dated partitions expire by themselves.")
+                                                + " Or run as their owner:",
+                                        ""))));
             }
         }
         return findings;

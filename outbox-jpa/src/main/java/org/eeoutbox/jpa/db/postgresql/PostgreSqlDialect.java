@@ -1,9 +1,7 @@
 package org.eeoutbox.jpa.db.postgresql;
 
-import org.eeoutbox.jpa.schema.EventColumns;
 import static java.util.stream.Collectors.joining;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,6 +12,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
@@ -24,6 +24,7 @@ import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.spi.ShardId;
@@ -70,18 +71,22 @@ public final class PostgreSqlDialect implements Dialect {
     @Override
     public Optional<String> insertDrawingSequence(UnaryOperator<String> value) {
         String sequence = "CAST(" + value.apply("sequence") + " AS bigint)";
-        String key = Stream.of("channel", "aggregatetype", "aggregateid").map(value).collect(joining(", "));
+        String key =
+                Stream.of("channel", "aggregatetype", "aggregateid").map(value).collect(joining(", "));
         String values = Stream.of(EventColumns.CAPTURED.split(", "))
                 .map(column -> column.equals("sequence") ? "COALESCE(c.drawn, " + sequence + ")" : value.apply(column))
                 .collect(joining(", "));
         return Optional.of(withCounter(key, " WHERE " + sequence + " = " + DRAW) + "INSERT INTO outbox_event ("
-                + EventColumns.CAPTURED + ") SELECT " + values + " FROM (SELECT MAX(last_sequence) AS drawn FROM counter) c");
+                + EventColumns.CAPTURED + ") SELECT " + values
+                + " FROM (SELECT MAX(last_sequence) AS drawn FROM counter) c");
     }
 
     private String withCounter(String key, String condition) {
         return "WITH counter AS (INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT " + key + ", 1 + "
-                + SequenceFloor.START.expression(this) + condition + " ON CONFLICT (channel, aggregatetype, aggregateid)"
-                + " DO UPDATE SET last_sequence = 1 + GREATEST(a.last_sequence, " + SequenceFloor.RESTART.expression(this)
+                + SequenceFloor.START.expression(this) + condition
+                + " ON CONFLICT (channel, aggregatetype, aggregateid)"
+                + " DO UPDATE SET last_sequence = 1 + GREATEST(a.last_sequence, "
+                + SequenceFloor.RESTART.expression(this)
                 + ") RETURNING last_sequence) ";
     }
 
@@ -182,9 +187,11 @@ public final class PostgreSqlDialect implements Dialect {
     /** The planner rates a BRIN index by the column's order in the table, which does not matter to a Bloom filter. */
     @Override
     public void preferIndexes(Connection connection, boolean prefer) throws SQLException {
-        Sql.verbatim(connection).execute(prefer
-                ? "SET LOCAL enable_seqscan = off; SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0"
-                : "SET LOCAL enable_seqscan TO DEFAULT; SET LOCAL max_parallel_workers_per_gather TO DEFAULT");
+        Sql.verbatim(connection)
+                .execute(
+                        prefer
+                                ? "SET LOCAL enable_seqscan = off; SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0"
+                                : "SET LOCAL enable_seqscan TO DEFAULT; SET LOCAL max_parallel_workers_per_gather TO DEFAULT");
     }
 
     @Override
