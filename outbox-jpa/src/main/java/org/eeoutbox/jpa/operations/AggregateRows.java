@@ -117,16 +117,12 @@ final class AggregateRows {
                 .update("DELETE FROM " + COUNTER + KEY + " AND last_sequence = ?", key(last));
     }
 
-    /**
-     * The range of times serves tables that have no index by aggregate. COALESCE keeps PostgreSQL from choosing the index on
-     * published_at for a condition that nearly all rows meet.
-     */
+    /** The range of times serves tables that have no index by aggregate. */
     int eraseHistory(Sql sql, Instant until) throws SQLException {
         record Published(long position, Instant at) {}
         List<Published> page = sql.list(
                 row -> new Published(row.getLong(1), requireNonNull(sql.instant(row, 2))),
-                "SELECT position, published_at FROM " + HISTORY + KEY
-                        + " AND COALESCE(published_at, published_at) <= ? ORDER BY position"
+                "SELECT position, published_at FROM " + HISTORY + KEY + " AND published_at <= ? ORDER BY position"
                         + sql.syntax().limit(STEP),
                 key(until));
         if (page.isEmpty()) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventInfo;
@@ -63,9 +62,12 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
         }
         long deleted = 0;
         for (EventInfo event : events) {
-            Where where = Finder.inHistory(event.id());
             deleted += HistoryLookUp.run(
-                    sql, lookUp -> lookUp.update("DELETE FROM outbox_published" + where.text(), where.parameters()));
+                    sql,
+                    lookUp -> lookUp.update(
+                            "DELETE FROM outbox_published WHERE id = ? AND published_at >= ?",
+                            event.id(),
+                            Finder.earliest(event.id())));
         }
         return deleted == 0
                 ? new Erasure(false, "Event " + id + " is not in the outbox.", Map.of())

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
@@ -59,18 +58,13 @@ final class Finder {
                 : Instant.EPOCH;
     }
 
-    /** Selects an event's history rows. A time that excludes nothing would only lure PostgreSQL to the index on it. */
-    static Where inHistory(UUID id) {
-        return id.version() == 7 ? Where.of("id = ? AND published_at >= ?", id, earliest(id)) : Where.of("id = ?", id);
-    }
-
     private static Optional<Row> published(Sql sql, UUID id) throws SQLException {
-        Where where = inHistory(id);
         return sql.first(
                 found -> Place.PUBLISHED.row(sql, found),
-                Place.PUBLISHED.select(sql.syntax()) + where.text() + " ORDER BY e.published_at DESC"
-                        + sql.syntax().limit(1),
-                where.parameters());
+                Place.PUBLISHED.select(sql.syntax()) + " WHERE e.id = ? AND e.published_at >= ?"
+                        + " ORDER BY e.published_at DESC" + sql.syntax().limit(1),
+                id,
+                earliest(id));
     }
 
     static Optional<EventContent> content(Sql sql, UUID id) throws SQLException {

@@ -143,7 +143,7 @@ class PostgreSqlHistoryIndexesIT {
                 .hasSize(settled.get())
                 .doesNotHaveDuplicates();
         assertThat(indexes("open", "btree")).isEmpty();
-        assertThat(indexes("open", "brin")).hasSize(2);
+        assertThat(indexes("open", "brin")).hasSize(1);
         assertThat(indexes("old", "btree")).hasSize(2);
     }
 

@@ -75,7 +75,7 @@ record HistoryIndexes(Runner transactions) {
         sql.execute("SET LOCAL lock_timeout = 100");
         sql.exists(
                 "SELECT brin_summarize_new_values(i.indexrelid) FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid"
-                        + " JOIN pg_am a ON a.oid = x.relam WHERE a.amname = 'brin' AND i.indnatts > 1"
+                        + " JOIN pg_am a ON a.oid = x.relam WHERE a.amname = 'brin'"
                         + " AND i.indrelid IN (SELECT c.oid" + PARTITIONS + OWN_WITH_ROWS + " AND " + END + " > ?)",
                 closedBefore);
     }
