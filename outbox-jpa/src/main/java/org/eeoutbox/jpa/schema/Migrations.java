@@ -226,6 +226,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         if (schema != null && !sql.exists("SELECT 1 FROM information_schema.schemata WHERE schema_name = ?", schema)) {
             dialect.createSchema(sql, schema);
         }
+        dialect.lockForScripts(connection, names, first);
         for (int version = first; version <= VERSION; version++) {
             for (String statement : new Scripts(dialect, names).statements(version)) {
                 // A script that stopped at a generated outbox_event has left the sequence behind.

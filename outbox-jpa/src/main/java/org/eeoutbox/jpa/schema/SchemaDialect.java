@@ -37,6 +37,9 @@ public interface SchemaDialect extends Syntax {
         sql.execute("CREATE SCHEMA \"" + schema + '"');
     }
 
+    /** Takes the locks that must come before those of the scripts, which are about to run from a version on. */
+    default void lockForScripts(Connection connection, Names names, int first) throws SQLException {}
+
     /** Puts the names into a DDL statement. */
     default String definition(Names names, String sql) {
         return names.in(sql);

@@ -271,14 +271,15 @@ public final class Transitions {
      * too. Needs no shard lock. Returns the number of copies.
      */
     public static int replay(Sql sql, List<UUID> ids, Instant first, Instant last, Instant due) throws SQLException {
-        // COALESCE gives the parameter a type.
+        // COALESCE gives the parameter a type. The upper bound on d keeps the planner from reading all later history.
         String insert = INTO_WAITING + EventColumns.OF_E + ", '" + Waiting.REPLAY
                 + "', COALESCE(?, e.published_at), 0, NULL, NULL"
                 + " FROM outbox_published e WHERE e.published_at >= ? AND e.published_at <= ?" + notIn(PENDING)
                 + notIn(WAITING) + notIn(QUARANTINE)
                 + " AND NOT EXISTS (SELECT 1 FROM outbox_published d WHERE d.id = e.id AND d.published_at >= ?"
-                + " AND d.published_at < e.published_at) AND e.id IN (" + Sql.repeat("?", ids.size()) + ")";
-        Stream<Object> parameters = Stream.concat(Stream.of(due, first, last, first), ids.stream());
+                + " AND d.published_at < ? AND d.published_at < e.published_at) AND e.id IN ("
+                + Sql.repeat("?", ids.size()) + ")";
+        Stream<Object> parameters = Stream.concat(Stream.of(due, first, last, first, last), ids.stream());
         return sql.update(insert, parameters.toArray());
     }
 

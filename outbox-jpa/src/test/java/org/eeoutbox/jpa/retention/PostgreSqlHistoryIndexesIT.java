@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.eeoutbox.jpa.capture.SecondRelease;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -145,6 +147,69 @@ class PostgreSqlHistoryIndexesIT {
         assertThat(indexes("open", "btree")).isEmpty();
         assertThat(indexes("open", "brin")).hasSize(1);
         assertThat(indexes("old", "btree")).hasSize(2);
+    }
+
+    @Test
+    void captureContinuesWhileAMigrationFromVersionTwoWaitsForAReaderOfTheHistory() throws SQLException {
+        migrate(1, 2);
+        Schema schema = schema(owner);
+        CompletableFuture<Void> migration;
+        try (Connection reader = owner.getConnection();
+                Connection application = owner.getConnection()) {
+            reader.setAutoCommit(false);
+            Sql.verbatim(reader).exists("SELECT 1 FROM outbox_published");
+            migration = CompletableFuture.runAsync(this::migrateInOneTransaction);
+            await().until(() ->
+                    !strings("SELECT pid FROM pg_locks WHERE NOT granted").isEmpty());
+
+            Sql.verbatim(application).execute("SET lock_timeout = 100");
+            DirectCapture.append(
+                    application,
+                    schema,
+                    1,
+                    OutboxMessage.about("order", "a")
+                            .type("placed")
+                            .channel("orders")
+                            .build());
+        }
+        migration.join();
+
+        assertThat(strings("SELECT sequence FROM outbox_event")).containsExactly("1");
+        assertThat(strings("SELECT version FROM outbox_schema")).contains("4");
+    }
+
+    private void migrateInOneTransaction() {
+        try (Connection connection = owner.getConnection()) {
+            connection.setAutoCommit(false);
+            assertThat(new Migrations(connection, Dialect.of(connection), names).check(true, "."))
+                    .isEmpty();
+            connection.commit();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void aReplayDoesNotReadLaterHistory() throws SQLException {
+        migrate(1, 4);
+        partition("old", -2);
+        partition("open", 0);
+        publish(500, -2);
+        publish(1_000, 0);
+        execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1); ANALYZE outbox_published");
+        long before = rowsRead("open");
+
+        Instant now = Instant.now();
+        new OperationsDatabase(owner, schema(owner))
+                .as("ada")
+                .replay(
+                        EventCriteria.in(EventState.PUBLISHED)
+                                .between(now.minus(Duration.ofHours(3)), now.minus(Duration.ofHours(1))),
+                        Intent.because("asked"),
+                        progress -> {});
+
+        assertThat(strings("SELECT id FROM outbox_waiting")).hasSize(500);
+        assertThat(rowsRead("open")).isEqualTo(before);
     }
 
     private int fireAndSettle(Schema schema, OutboxStore store) {

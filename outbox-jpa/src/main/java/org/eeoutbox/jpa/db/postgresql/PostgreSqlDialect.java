@@ -264,6 +264,17 @@ public final class PostgreSqlDialect implements Dialect {
         return "CONCAT(current_database(), ' ', tableoid)";
     }
 
+    /**
+     * Version 4 waits for the history's readers. In one transaction with earlier versions, it would do so while holding their
+     * locks, which block capture.
+     */
+    @Override
+    public void lockForScripts(Connection connection, Names names, int first) throws SQLException {
+        if (first > 1 && first < HistoryIndexes.SCHEMA_VERSION && !connection.getAutoCommit()) {
+            Sql.verbatim(connection).execute(names.in("LOCK TABLE outbox_published IN ACCESS EXCLUSIVE MODE"));
+        }
+    }
+
     /** PostgreSQL rejects a schema on the names of constraints and indexes. */
     @Override
     public String definition(Names names, String sql) {
