@@ -104,6 +104,21 @@ final class AggregateIdAccessor {
                     + (id == null ? "null" : "a " + id.getClass().getName() + ", which yields no id")
                     + ". Pass the value that the event's @AggregateId has.");
         }
-        return text;
+        Class<?> type = member.textType();
+        if (!ID_TYPES.contains(type)) {
+            return text;
+        }
+        // Text that differs from the stored form would match nothing, which looks like a cancellation that is too late.
+        boolean uuid = type == UUID.class;
+        try {
+            return (uuid ? UUID.fromString(text) : new BigInteger(text)).toString();
+        } catch (IllegalArgumentException e) {
+            throw new OutboxMessageException(
+                    "The aggregate id for " + eventClass.getName() + " is a "
+                            + id.getClass().getName()
+                            + " that is not " + (uuid ? "a UUID" : "an integer")
+                            + ". Pass the value that the event's @AggregateId has.",
+                    e);
+        }
     }
 }

@@ -86,6 +86,11 @@ final class TextMember {
                 .toList();
     }
 
+    /** The type that has the text form, inside any value objects. */
+    Class<?> textType() {
+        return Members.type(path.get(path.size() - 1));
+    }
+
     /** Null if the member or the content of a value object is null. */
     @Nullable
     String read(Object event, String purpose) {

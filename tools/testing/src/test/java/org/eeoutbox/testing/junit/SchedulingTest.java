@@ -16,6 +16,7 @@ import jakarta.persistence.PostPersist;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -59,6 +60,10 @@ class SchedulingTest {
         }
 
         public record LateFee(long loan, @AvailableAt Instant due) implements Fee {}
+
+        @Outboxed(aggregate = "card", type = "card.expired", channel = "fees")
+        public record CardExpired(
+                @AggregateId UUID card, @AvailableAt Duration validity) {}
 
         @Entity(name = "Receipt")
         public static class Receipt {
@@ -183,6 +188,45 @@ class SchedulingTest {
         });
 
         assertThat(outbox.committed(Library.Overdue.class)).containsExactly(last);
+    }
+
+    @Test
+    void anEntityListenerCancelsInATransactionThatFiresNothing() {
+        outbox.inTransaction(() -> events.fire(overdueIn(ofDays(1))));
+        outbox.inTransaction(() -> {
+            Library.Receipt receipt = new Library.Receipt();
+            receipt.listener = () -> assertThat(cancelOverdue(LOAN)).isOne();
+            desk.store(receipt);
+        });
+
+        assertThat(outbox.committed()).isEmpty();
+    }
+
+    @Test
+    void anIdMatchesInAnySpelling() {
+        UUID card = UUID.fromString("abcdef01-2345-4789-abcd-ef0123456789");
+        outbox.inTransaction(() -> {
+            events.fire(new Library.CardExpired(card, ofDays(1)));
+            events.fire(overdueIn(ofDays(1)));
+        });
+        outbox.inTransaction(() -> {
+            schedule.cancel(Library.CardExpired.class, card.toString().toUpperCase(Locale.ROOT));
+            cancelOverdue("007");
+        });
+
+        assertThat(outbox.committed()).isEmpty();
+    }
+
+    @Test
+    void anIdThatNoEventCanHaveIsNotReportedAsTooLate() {
+        outbox.inTransaction(() -> {
+            assertThatThrownBy(() -> schedule.cancel(Library.CardExpired.class, 7L))
+                    .isInstanceOf(OutboxMessageException.class)
+                    .hasMessageContaining("not a UUID");
+            assertThatThrownBy(() -> cancelOverdue(UUID.randomUUID()))
+                    .isInstanceOf(OutboxMessageException.class)
+                    .hasMessageContaining("not an integer");
+        });
     }
 
     @Test
