@@ -72,6 +72,7 @@ final class GeneratedModel extends SpecificData {
                     "The payload is another Avro record than " + schema.getFullName()
                             + ". Select the consumer's events with @ConsumedEvent, or add the old name to the schema's aliases.");
         }
+        LogicalTypeCheck.require(writer, schema);
         return new SpecificDatumReader<>(writer, schema, this);
     }
 

@@ -59,6 +59,28 @@ class PayloadsTest {
                 .hasMessageContaining("named ParcelShipped");
     }
 
+    /** Avro's reader would turn 1.999 into 19.99, and microseconds into milliseconds. */
+    @Test
+    void aNumberIsNeverReadWithAnotherScaleOrUnit() throws IOException {
+        GenericRecord scale = orderWith("\"scale\":2", "\"scale\":3");
+        GenericRecord unit = orderWith("timestamp-millis", "timestamp-micros");
+        byte[] payload = Versions.container(scale);
+
+        assertThatThrownBy(() -> avro.deserialize(payload, OrderPlaced.class)).hasMessageContaining("'total'");
+        assertThatThrownBy(() -> avro.fromKafkaValue(unit, OrderPlaced.class)).hasMessageContaining("'placedAt'");
+        assertThat(avro.fromKafkaValue(orderWith("\"precision\":10", "\"precision\":8"), OrderPlaced.class))
+                .isEqualTo(Shop.order("1", "none"));
+    }
+
+    private static GenericRecord orderWith(String before, String after) {
+        GenericRecord original = Versions.earlierOrder("1");
+        Schema schema =
+                new Schema.Parser().parse(original.getSchema().toString().replace(before, after));
+        GenericRecord changed = new GenericData.Record(schema);
+        schema.getFields().forEach(field -> changed.put(field.pos(), original.get(field.pos())));
+        return changed;
+    }
+
     @Test
     void noRecordOfAContainerIsDroppedSilently() throws IOException {
         byte[] two = Versions.container(Versions.earlierOrder("1"), Versions.earlierOrder("2"));
