@@ -23,16 +23,9 @@ public final class MappedEvent {
     /** What all keys begin with; the class name in quotes and an attribute follow. */
     public static final String PREFIX = "outbox.event.";
 
+    private static final String SENSITIVE = "sensitive";
     private static final List<String> ATTRIBUTES = List.of(
-            "aggregate",
-            "aggregate-id",
-            "type",
-            "version",
-            "ordered",
-            "channel",
-            "available-at",
-            "format",
-            "sensitive");
+            "aggregate", "aggregate-id", "type", "version", "ordered", "channel", "available-at", "format", SENSITIVE);
     private static final Pattern KEY =
             Pattern.compile(Pattern.quote(PREFIX) + "\"([^\"]+)\"\\.(" + String.join("|", ATTRIBUTES) + ")");
 
@@ -48,10 +41,30 @@ public final class MappedEvent {
      * All mapped classes.
      *
      * @param config the application's configuration
-     * @return one for each class that a key names, sorted by name
+     * @return one for each class that a key other than {@code sensitive} names, sorted by name
      * @throws OutboxConfigurationException if a key begins like those of a mapping and does not go on like one
      */
     public static List<MappedEvent> all(Config config) {
+        return named(config).stream().filter(each -> !each.isOnlyMarked()).toList();
+    }
+
+    /**
+     * Lists the classes that the configuration marks as sensitive. They need not be events themselves.
+     *
+     * @param config the application's configuration
+     * @return the classes, sorted by name
+     */
+    public static List<MappedEvent> sensitive(Config config) {
+        return named(config).stream()
+                .filter(each -> new ConfigReader(config).flag(each.key(SENSITIVE), false))
+                .toList();
+    }
+
+    private boolean isOnlyMarked() {
+        return ATTRIBUTES.stream().allMatch(attribute -> value(attribute).isPresent() == attribute.equals(SENSITIVE));
+    }
+
+    private static List<MappedEvent> named(Config config) {
         Set<String> classes = new TreeSet<>();
         Set<String> guesses = new TreeSet<>();
         for (String key : names(config)) {

@@ -63,7 +63,7 @@ public class CaptureBeans {
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
                 new ConfigReader(config).flag(PayloadInspector.STRICT_KEY, false),
-                new MarkedContent(Sensitive.class, Payloads.sensitiveClasses(config)));
+                new MarkedContent(Sensitive.class, Payloads.sensitiveClasses(config, loader)));
         return new Payloads(protection, PayloadFormats.load(loader), config);
     }
 

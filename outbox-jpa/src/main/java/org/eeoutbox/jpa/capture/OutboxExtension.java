@@ -74,6 +74,9 @@ public class OutboxExtension implements Extension {
             captureConfig = CaptureConfig.read(
                     config, types.stream().map(EventType::channel).collect(Collectors.toSet()));
         });
+        if (problems.isEmpty()) {
+            attempt(() -> Payloads.sensitiveClasses(config, loader));
+        }
         attempt(() -> reader = ReaderSettings.read(config));
         attempt(() -> persistenceUnit = PersistenceUnit.find(loader));
         if (problems.isEmpty()) {

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.ConfigReader;
 import org.eeoutbox.internal.PayloadFormats;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.MessagingKeys;
@@ -34,12 +33,22 @@ final class Payloads {
         this.config = config;
     }
 
-    /** The names of the classes that the configuration marks as sensitive. */
-    static Set<String> sensitiveClasses(Config config) {
-        return MappedEvent.all(config).stream()
-                .filter(mapped -> new ConfigReader(config).flag(mapped.key("sensitive"), false))
-                .map(MappedEvent::className)
+    /** The names of the classes that the configuration marks as sensitive. A misspelt one would encrypt nothing, so it fails. */
+    static Set<String> sensitiveClasses(Config config, ClassLoader loader) {
+        return MappedEvent.sensitive(config).stream()
+                .map(marked -> load(marked, loader).getName())
                 .collect(Collectors.toSet());
+    }
+
+    private static Class<?> load(MappedEvent marked, ClassLoader loader) {
+        try {
+            return Class.forName(marked.className(), false, loader);
+        } catch (ClassNotFoundException | LinkageError e) {
+            throw new OutboxConfigurationException(
+                    "'" + marked.key("sensitive") + "' names a class that cannot be loaded. Correct the name, with a $"
+                            + " before a nested class, or add the class to the application.",
+                    e);
+        }
     }
 
     /** Fails the deployment for a class whose events could not be stored or published. */

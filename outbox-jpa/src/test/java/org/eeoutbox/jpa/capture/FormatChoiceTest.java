@@ -111,6 +111,14 @@ class FormatChoiceTest {
         assertRefused(Paid.class, REGISTRY, "value.serializer", "clear text");
     }
 
+    @Test
+    void aMisspeltSensitiveClassIsNotIgnored() {
+        Config config = config(Map.of("outbox.event.\"shop.Adress\".sensitive", "true"));
+        assertThatThrownBy(() -> Payloads.sensitiveClasses(config, getClass().getClassLoader()))
+                .isInstanceOf(OutboxConfigurationException.class)
+                .hasMessageContaining("shop.Adress");
+    }
+
     private static void assertRefused(Class<?> eventClass, Map<String, String> settings, String... parts) {
         Config config = config(settings);
         assertThatThrownBy(() -> payloads(config).check(EventType.of(eventClass, config)))
