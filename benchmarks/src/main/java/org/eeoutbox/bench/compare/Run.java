@@ -127,6 +127,8 @@ final class Run {
             Table table = report.table("relays", "Relays on one database, draining " + work, "servers");
             new Relays(lab, outbox.get().getKey(), outbox.get().getValue(), failures)
                     .measure(table, work, plan.rounds());
+            report.headline("drain_2_relays", table.ratio("2 relays", "1 relay", Drain.RATE));
+            report.headline("drain_4_relays", table.ratio("4 relays", "1 relay", Drain.RATE));
         }
     }
 

@@ -15,7 +15,6 @@ import org.eeoutbox.internal.SharedPayload;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
-import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
@@ -46,7 +45,7 @@ final class RowReader implements Sql.Mapper<Row> {
         known = at;
 
         OptionalLong sequence = optionalLong(row, at.sequence);
-        Key aggregate = new Key(row.getString(at.aggregateType), row.getString(at.aggregateId));
+        BlockedAggregates.Key aggregate = new BlockedAggregates.Key(row.getString(at.aggregateType), row.getString(at.aggregateId));
         Block block = sequence.isEmpty() ? null : blocked.of(aggregate);
         OptionalLong previous = block != null && block.isLeftOutBefore(sequence)
                 ? OptionalLong.of(block.previousSequence())
@@ -93,7 +92,7 @@ final class RowReader implements Sql.Mapper<Row> {
     }
 
     static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
-        return message(row, new ContentColumns(row), builder(Key.of(row), channel, ordered));
+        return message(row, new ContentColumns(row), builder(BlockedAggregates.Key.of(row), channel, ordered));
     }
 
     private static OutboxMessage message(ResultSet row, ContentColumns at, OutboxMessage.Builder message)
@@ -108,17 +107,17 @@ final class RowReader implements Sql.Mapper<Row> {
     }
 
     /** Stands for an unreadable row until it is settled. Its aggregate may be what is unreadable. */
-    private OutboxMessage placeholder(Key aggregate, boolean ordered) {
+    private OutboxMessage placeholder(BlockedAggregates.Key aggregate, boolean ordered) {
         try {
             return builder(aggregate, shard.channel(), ordered).type(UNREADABLE).build();
         } catch (OutboxException | IllegalArgumentException e) {
-            return builder(new Key(UNREADABLE, UNREADABLE), shard.channel(), ordered)
+            return builder(new BlockedAggregates.Key(UNREADABLE, UNREADABLE), shard.channel(), ordered)
                     .type(UNREADABLE)
                     .build();
         }
     }
 
-    private static OutboxMessage.Builder builder(Key aggregate, String channel, boolean ordered) {
+    private static OutboxMessage.Builder builder(BlockedAggregates.Key aggregate, String channel, boolean ordered) {
         OutboxMessage.Builder message =
                 OutboxMessage.about(aggregate.type(), aggregate.id()).channel(channel);
         return ordered ? message : message.unordered();
