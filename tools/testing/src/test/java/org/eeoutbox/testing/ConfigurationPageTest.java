@@ -1,0 +1,147 @@
+package org.eeoutbox.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.spi.KnownKeys;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Holds docs/configuration.md against the code that reads the settings of capture, relay and consumers. */
+class ConfigurationPageTest {
+
+    private static final Path DOCS = Path.of("../../docs");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `(outbox\\.[^`]+)` \\|([^|]*)\\|(.*)\\|$");
+    private static final Pattern DEFAULT = Pattern.compile("^ `([^`]+)`");
+    private static final Pattern RANGE = Pattern.compile("From `([^`]+)` to `([^`]+)`");
+
+    /** Other classes read these, when they need them. */
+    private static final Set<String> READ_ELSEWHERE = Set.of(
+            "outbox.relay",
+            "outbox.payload.strict",
+            "outbox.inbox.redelivery-horizon",
+            "outbox.inbox.<consumer>.order",
+            "outbox.external.publication");
+
+    private record Row(String documented, String fallback, String meaning) {
+        String key() {
+            return documented.replaceAll("<\\w+>", "orders");
+        }
+
+        @Override
+        public String toString() {
+            return documented;
+        }
+    }
+
+    static Stream<Row> rows() throws IOException {
+        return ROW.matcher(Files.readString(DOCS.resolve("configuration.md")))
+                .results()
+                .map(row -> new Row(row.group(1), row.group(2), row.group(3)));
+    }
+
+    static Stream<Row> withDefaults() throws IOException {
+        return rows().filter(row -> DEFAULT.matcher(row.fallback()).find() && !READ_ELSEWHERE.contains(row.documented()));
+    }
+
+    static Stream<Row> withRanges() throws IOException {
+        return rows().filter(row -> RANGE.matcher(row.meaning()).find());
+    }
+
+    @Test
+    void everyKeyIsDocumented() throws ReflectiveOperationException, IOException {
+        Field keys = KnownKeys.class.getDeclaredField("KEYS");
+        keys.setAccessible(true);
+        String pages = Files.readString(DOCS.resolve("configuration.md")) + Files.readString(DOCS.resolve("cdc.md"));
+
+        assertThat((List<?>) keys.get(null)).isNotEmpty().allSatisfy(key -> assertThat(pages).contains("| `" + key + "` |"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("withDefaults")
+    void settingTheDocumentedDefaultChangesNothing(Row row) throws ReflectiveOperationException {
+        Matcher fallback = DEFAULT.matcher(row.fallback());
+        assertThat(fallback.find()).isTrue();
+
+        assertThat(read(Map.of(row.key(), fallback.group(1)))).isEqualTo(read(Map.of()));
+        assertThat(isRead(row.key())).as("the key has an effect").isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("withRanges")
+    void exactlyTheDocumentedRangeIsValid(Row row) throws ReflectiveOperationException {
+        Matcher range = RANGE.matcher(row.meaning());
+        assertThat(range.find()).isTrue();
+
+        assertThat(read(Map.of(row.key(), range.group(1)))).isNotEqualTo(read(Map.of(row.key(), range.group(2))));
+        for (String outside : List.of(plus(range.group(1), -1), plus(range.group(2), 1))) {
+            assertThatThrownBy(() -> read(Map.of(row.key(), outside)))
+                    .as(outside)
+                    .isInstanceOf(OutboxConfigurationException.class)
+                    .hasMessageContaining(row.key());
+        }
+    }
+
+    private static boolean isRead(String key) throws ReflectiveOperationException {
+        try {
+            return !read(Map.of(key, "other")).equals(read(Map.of()));
+        } catch (OutboxConfigurationException e) {
+            return true;
+        }
+    }
+
+    private static String plus(String quantity, int steps) {
+        return quantity.matches("\\d+(.iB)?")
+                ? Long.toString(Quantities.bytes(quantity) + steps)
+                : Quantities.duration(quantity).plusNanos(steps * 1_000L).toString();
+    }
+
+    private static List<Object> read(Map<String, String> values) throws ReflectiveOperationException {
+        Config config = new SmallRyeConfigBuilder()
+                .withSources(new PropertiesConfigSource(values, "test", 100))
+                .build();
+        Set<String> channels = Set.of("orders");
+        return List.of(
+                read("jpa.capture.CaptureConfig", config, channels),
+                read("relay.channel.RelaySettings", config, channels, Duration.ZERO),
+                read("relay.consumer.ConsumerSettings", new ConfigReader(config), "orders", ConsumerSettings.OnFailure.RETRY));
+    }
+
+    /** The readers are private to their packages. */
+    private static Object read(String reader, Object... arguments) throws ReflectiveOperationException {
+        Method read = Stream.of(Class.forName("org.eeoutbox." + reader).getDeclaredMethods())
+                .filter(method -> method.getName().equals("read"))
+                .findFirst()
+                .orElseThrow();
+        read.setAccessible(true);
+        try {
+            return read.invoke(null, arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof OutboxConfigurationException invalid) {
+                throw invalid;
+            }
+            throw e;
+        }
+    }
+}
