@@ -7,6 +7,9 @@
  *
  * <ul>
  *   <li>{@link org.eeoutbox.spi.PayloadSerializer} turns event objects into bytes.
+ *   <li>{@link org.eeoutbox.spi.PayloadDeserializer} turns those bytes into the parameters of typed consumers.
+ *   <li>{@link org.eeoutbox.spi.Upcaster} converts a payload of an older version before a consumer gets it.
+ *   <li>{@link org.eeoutbox.spi.HeaderProvider} adds headers to every event.
  *   <li>{@link org.eeoutbox.spi.PayloadProtector} encrypts sensitive payloads; {@link org.eeoutbox.spi.AesGcmProtector} is
  *       the built-in implementation.
  *   <li>{@link org.eeoutbox.spi.FailureClassifier} decides whether the event or the channel caused a failed send.
