@@ -99,10 +99,10 @@ abstract class CaptureContract extends CapturedRows {
     @Test
     void theConfiguredWayWritesTheRow() throws SQLException {
         assumeTrue(TestDatabase.isPostgreSql(), "needs current_query()");
-        assertThat(insertOf(() -> shop.place("1"))).startsWithIgnoringCase(expectedInsert());
+        assertThat(insertOf(() -> shop.place("1"))).matches(expectedInsert());
     }
 
-    /** A provider sends a plain INSERT, whereas the outbox's own statement also advances the counter. */
+    /** A pattern that tells the provider's statement from the outbox's own. */
     abstract String expectedInsert();
 
     @Test

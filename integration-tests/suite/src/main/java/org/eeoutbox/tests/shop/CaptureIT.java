@@ -15,6 +15,7 @@ class CaptureIT extends CaptureContract {
 
     @Override
     String expectedInsert() {
-        return "INSERT INTO";
+        // Hibernate's, or the one that EclipseLink is given for the entity.
+        return "(?is)INSERT INTO .*|WITH counter .* AS drawn FROM counter.*";
     }
 }

@@ -15,6 +15,6 @@ class SqlCaptureIT extends CaptureContract {
 
     @Override
     String expectedInsert() {
-        return "WITH counter";
+        return "(?s)WITH counter .*counter.last_sequence FROM counter";
     }
 }
