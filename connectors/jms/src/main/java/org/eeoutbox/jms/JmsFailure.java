@@ -30,6 +30,12 @@ final class JmsFailure extends RuntimeException {
 
     private static final Pattern OPEN_MQ_FULL = Pattern.compile("\\[B4(024|025|120|121)]");
 
+    /** IBM MQ names its reason in the linked exception: 2030, 2031, 2218 and 2010, and 2009. */
+    private static final Pattern IBM_TOO_LARGE =
+            Pattern.compile("MQRC_(MSG_TOO_BIG_FOR_(Q|Q_MGR|CHANNEL)|DATA_LENGTH_ERROR)\\b");
+
+    private static final Pattern IBM_DISCONNECTED = Pattern.compile("MQRC_CONNECTION_BROKEN\\b");
+
     private final Trouble trouble;
 
     JmsFailure(Trouble trouble, String message, @Nullable Throwable cause) {
@@ -66,10 +72,12 @@ final class JmsFailure extends RuntimeException {
     }
 
     private static Trouble classify(List<Throwable> causes) {
-        if (causes.stream().anyMatch(each -> hasCode(each, TOO_LARGE))) {
+        if (causes.stream().anyMatch(each -> hasCode(each, TOO_LARGE) || hasCode(each, IBM_TOO_LARGE))) {
             return Trouble.PERMANENT;
         }
-        if (causes.stream().anyMatch(each -> each instanceof SocketException || is(each, DISCONNECTED))) {
+        if (causes.stream()
+                .anyMatch(each ->
+                        each instanceof SocketException || is(each, DISCONNECTED) || hasCode(each, IBM_DISCONNECTED))) {
             return Trouble.CHANNEL;
         }
         return causes.stream().anyMatch(each -> is(each, DESTINATION) || hasCode(each, OPEN_MQ_FULL))

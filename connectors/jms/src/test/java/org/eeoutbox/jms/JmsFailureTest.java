@@ -23,4 +23,21 @@ class JmsFailureTest {
                         .trouble())
                 .isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2030,MQRC_MSG_TOO_BIG_FOR_Q,PERMANENT",
+        "2031,MQRC_MSG_TOO_BIG_FOR_Q_MGR,PERMANENT",
+        "2218,MQRC_MSG_TOO_BIG_FOR_CHANNEL,PERMANENT",
+        "2010,MQRC_DATA_LENGTH_ERROR,PERMANENT",
+        "2009,MQRC_CONNECTION_BROKEN,CHANNEL",
+        "2195,MQRC_UNEXPECTED_ERROR,UNKNOWN"
+    })
+    void ibmMqIsJudgedByTheReasonInTheLinkedException(int code, String reason, Trouble expected) {
+        JmsSettings settings = new JmsSettings("orders", name -> Optional.empty(), name -> name);
+        JMSException failure = new JMSException("JMSWMQ2007");
+        failure.setLinkedException(new Exception("reason '" + code + "' ('" + reason + "')"));
+
+        assertThat(JmsFailure.ofSend(settings, "orders", failure).trouble()).isEqualTo(expected);
+    }
 }
