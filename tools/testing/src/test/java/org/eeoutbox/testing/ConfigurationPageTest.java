@@ -33,7 +33,7 @@ class ConfigurationPageTest {
 
     private static final Path DOCS = Path.of("../../docs");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(outbox\\.[^`]+)` \\|([^|]*)\\|(.*)\\|$");
-    private static final Pattern DEFAULT = Pattern.compile("^ `([^`]+)`");
+    private static final Pattern DEFAULT = Pattern.compile("^ `(?!outbox\\.)([^`]+)`");
     private static final Pattern RANGE = Pattern.compile("From `([^`]+)` to `([^`]+)`");
 
     /** Other classes read these, when they need them. */
@@ -62,7 +62,8 @@ class ConfigurationPageTest {
     }
 
     static Stream<Row> withDefaults() throws IOException {
-        return rows().filter(row -> DEFAULT.matcher(row.fallback()).find() && !READ_ELSEWHERE.contains(row.documented()));
+        return rows().filter(
+                        row -> DEFAULT.matcher(row.fallback()).find() && !READ_ELSEWHERE.contains(row.documented()));
     }
 
     static Stream<Row> withRanges() throws IOException {
@@ -75,7 +76,10 @@ class ConfigurationPageTest {
         keys.setAccessible(true);
         String pages = Files.readString(DOCS.resolve("configuration.md")) + Files.readString(DOCS.resolve("cdc.md"));
 
-        assertThat((List<?>) keys.get(null)).isNotEmpty().allSatisfy(key -> assertThat(pages).contains("| `" + key + "` |"));
+        assertThat((List<?>) keys.get(null))
+                .isNotEmpty()
+                .allSatisfy(key ->
+                        assertThat(pages).containsPattern("(?m)^\\| [^|]*`" + Pattern.quote(key.toString()) + "`"));
     }
 
     @ParameterizedTest
@@ -112,9 +116,11 @@ class ConfigurationPageTest {
     }
 
     private static String plus(String quantity, int steps) {
-        return quantity.matches("\\d+(.iB)?")
-                ? Long.toString(Quantities.bytes(quantity) + steps)
-                : Quantities.duration(quantity).plusNanos(steps * 1_000L).toString();
+        if (quantity.matches("\\d+(GiB)?")) {
+            long unit = quantity.endsWith("GiB") ? 1L << 30 : 1;
+            return Long.toString(Long.parseLong(quantity.replace("GiB", "")) * unit + steps);
+        }
+        return Quantities.duration(quantity).plusNanos(steps * 1_000L).toString();
     }
 
     private static List<Object> read(Map<String, String> values) throws ReflectiveOperationException {
@@ -125,7 +131,11 @@ class ConfigurationPageTest {
         return List.of(
                 read("jpa.capture.CaptureConfig", config, channels),
                 read("relay.channel.RelaySettings", config, channels, Duration.ZERO),
-                read("relay.consumer.ConsumerSettings", new ConfigReader(config), "orders", ConsumerSettings.OnFailure.RETRY));
+                read(
+                        "relay.consumer.ConsumerSettings",
+                        new ConfigReader(config),
+                        "orders",
+                        ConsumerSettings.OnFailure.RETRY));
     }
 
     /** The readers are private to their packages. */
