@@ -20,6 +20,7 @@
     <module>migrations</module>
     <module>orders</module>
     <module>billing</module>
+    <module>recipes</module>
     <module>demo</module>
   </modules>
 </project>

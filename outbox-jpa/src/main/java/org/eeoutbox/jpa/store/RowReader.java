@@ -45,7 +45,8 @@ final class RowReader implements Sql.Mapper<Row> {
         known = at;
 
         OptionalLong sequence = optionalLong(row, at.sequence);
-        BlockedAggregates.Key aggregate = new BlockedAggregates.Key(row.getString(at.aggregateType), row.getString(at.aggregateId));
+        BlockedAggregates.Key aggregate =
+                new BlockedAggregates.Key(row.getString(at.aggregateType), row.getString(at.aggregateId));
         Block block = sequence.isEmpty() ? null : blocked.of(aggregate);
         OptionalLong previous = block != null && block.isLeftOutBefore(sequence)
                 ? OptionalLong.of(block.previousSequence())
