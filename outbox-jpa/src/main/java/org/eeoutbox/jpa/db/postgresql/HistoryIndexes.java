@@ -16,8 +16,6 @@ import org.eeoutbox.jpa.jdbc.Sql;
  */
 record HistoryIndexes(Runner transactions) {
 
-    static final int SCHEMA_VERSION = 4;
-
     static final List<String> KEYS = List.of("id", "aggregateid text_pattern_ops, position");
 
     /** A settlement that began before the end of a partition has committed by then. */
@@ -27,6 +25,8 @@ record HistoryIndexes(Runner transactions) {
 
     /** No privilege, a lock timeout, and a partition that has been dropped. {@code doctor} reports what stays missing. */
     private static final Set<String> SKIPPED = Set.of("42501", "55P03", "42P01");
+
+    private static final String DEFERRED = "SELECT 1 FROM outbox_schema WHERE version = 4";
 
     private static final String PARTITIONS = " FROM pg_inherits p JOIN pg_class c ON c.oid = p.inhrelid"
             + " WHERE p.inhparent = to_regclass('outbox_published')";
@@ -43,7 +43,7 @@ record HistoryIndexes(Runner transactions) {
             + " AND pg_get_indexdef(i.indexrelid, 1, true) = split_part(?, ' ', 1))";
 
     static boolean areDeferred(Sql sql) throws SQLException {
-        return sql.exists("SELECT 1 FROM outbox_schema WHERE version = ?", SCHEMA_VERSION);
+        return sql.exists(DEFERRED);
     }
 
     /** The partitions without a B-tree on a key, apart from those that are empty or were open at the given time. */
@@ -62,12 +62,23 @@ record HistoryIndexes(Runner transactions) {
 
     /** Builds each B-tree for the newest closed partition that lacks it, and adds the open one's new rows to its BRIN index. */
     void update(Instant now) throws SQLException {
-        if (transactions.run(HistoryIndexes::areDeferred)) {
-            attempt(sql -> summarize(sql, now.minus(CLOSED_AFTER)));
+        Instant closedBefore = now.minus(CLOSED_AFTER);
+        if (transactions.run(sql -> hasWork(sql, closedBefore))) {
+            attempt(sql -> summarize(sql, closedBefore));
             for (String key : KEYS) {
-                attempt(sql -> build(sql, key, now.minus(CLOSED_AFTER)));
+                attempt(sql -> build(sql, key, closedBefore));
             }
         }
+    }
+
+    /** One statement, which is all that an idle relay needs. */
+    private static boolean hasWork(Sql sql, Instant closedBefore) throws SQLException {
+        return sql.exists(
+                "SELECT 1" + PARTITIONS + OWN_WITH_ROWS + " AND EXISTS (" + DEFERRED + ") AND " + END
+                        + " IS NOT NULL AND (" + END + " > ? OR " + LACKS + " OR " + LACKS + ")",
+                closedBefore,
+                KEYS.get(0),
+                KEYS.get(1));
     }
 
     /** A look-up reads all pages that have no summary yet. Vacuum writes summaries too, so this does not wait for it. */
