@@ -1,5 +1,7 @@
 package org.eeoutbox.bench.compare;
 
+import org.postgresql.ds.PGConnectionPoolDataSource;
+import org.h2.jdbcx.JdbcConnectionPool;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -66,6 +68,15 @@ final class Database {
 
     DataSource source() {
         return source;
+    }
+
+    /** A new pool; the caller's to dispose of. */
+    JdbcConnectionPool pool() {
+        PGConnectionPoolDataSource pooled = new PGConnectionPoolDataSource();
+        pooled.setUrl(source.getUrl());
+        pooled.setUser(server.user());
+        pooled.setPassword(server.password());
+        return JdbcConnectionPool.create(pooled);
     }
 
     Connection connect() throws SQLException {

@@ -1,5 +1,8 @@
 package org.eeoutbox.bench.compare;
 
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.eeoutbox.jpa.jdbc.Sql;
+import java.sql.Connection;
 import java.sql.SQLException;
 import org.eeoutbox.bench.DeferredIndexing;
 import org.eeoutbox.jpa.schema.EventColumns;
@@ -15,17 +18,21 @@ import org.jspecify.annotations.NullMarked;
 final class PreviousPartition implements Contender.DeferredWork {
 
     private final Database database;
+    private final JdbcConnectionPool pool;
     private final DeferredIndexing indexing;
 
     PreviousPartition(Database database) throws SQLException {
         this.database = database;
-        indexing = new DeferredIndexing(
-                database.source(),
-                new Schema(database.source(), Schema.Mode.CREATE, new TableNames(null, "previous_")));
-        database.execute("CREATE TABLE previous_rows PARTITION OF previous_published"
+        pool = database.pool();
+        indexing = new DeferredIndexing(pool, new Schema(pool, Schema.Mode.CREATE, new TableNames(null, "previous_")));
+        // On the pooled connection, which a relay would have used for these rows too.
+        try (Connection connection = pool.getConnection()) {
+            Sql sql = Sql.verbatim(connection);
+            sql.execute("CREATE TABLE previous_rows PARTITION OF previous_published"
                 + " FOR VALUES FROM (now()) TO (now() + interval '1 day') WITH (autovacuum_enabled = off)");
-        database.execute("INSERT INTO previous_rows (" + EventColumns.ALL + ", published_at) SELECT " + EventColumns.ALL
+            sql.execute("INSERT INTO previous_rows (" + EventColumns.ALL + ", published_at) SELECT " + EventColumns.ALL
                 + ", now() FROM outbox_event");
+        }
         database.execute("CHECKPOINT");
     }
 
@@ -37,6 +44,7 @@ final class PreviousPartition implements Contender.DeferredWork {
     /** Fails if the work was not done, since the drain would then seem faster than it is. */
     @Override
     public void close() throws SQLException {
+ pool.dispose();
         String indexes = database.text(
                 "SELECT COUNT(*) FROM pg_indexes WHERE tablename = 'previous_rows' AND indexdef LIKE '%btree%'");
         database.execute("DROP TABLE previous_rows");
