@@ -1,7 +1,5 @@
 package org.eeoutbox.bench.compare;
 
-import org.postgresql.ds.PGConnectionPoolDataSource;
-import org.h2.jdbcx.JdbcConnectionPool;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,6 +8,8 @@ import javax.sql.DataSource;
 import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.lab.OutboxScripts;
 import org.eeoutbox.lab.Postgres;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.postgresql.ds.PGConnectionPoolDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A contender's own database. */

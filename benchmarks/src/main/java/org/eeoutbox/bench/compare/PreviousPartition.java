@@ -1,13 +1,13 @@
 package org.eeoutbox.bench.compare;
 
-import org.h2.jdbcx.JdbcConnectionPool;
-import org.eeoutbox.jpa.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.eeoutbox.bench.DeferredIndexing;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.h2.jdbcx.JdbcConnectionPool;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,9 +29,9 @@ final class PreviousPartition implements Contender.DeferredWork {
         try (Connection connection = pool.getConnection()) {
             Sql sql = Sql.verbatim(connection);
             sql.execute("CREATE TABLE previous_rows PARTITION OF previous_published"
-                + " FOR VALUES FROM (now()) TO (now() + interval '1 day') WITH (autovacuum_enabled = off)");
+                    + " FOR VALUES FROM (now()) TO (now() + interval '1 day') WITH (autovacuum_enabled = off)");
             sql.execute("INSERT INTO previous_rows (" + EventColumns.ALL + ", published_at) SELECT " + EventColumns.ALL
-                + ", now() FROM outbox_event");
+                    + ", now() FROM outbox_event");
         }
         database.execute("CHECKPOINT");
     }
@@ -44,7 +44,7 @@ final class PreviousPartition implements Contender.DeferredWork {
     /** Fails if the work was not done, since the drain would then seem faster than it is. */
     @Override
     public void close() throws SQLException {
- pool.dispose();
+        pool.dispose();
         String indexes = database.text(
                 "SELECT COUNT(*) FROM pg_indexes WHERE tablename = 'previous_rows' AND indexdef LIKE '%btree%'");
         database.execute("DROP TABLE previous_rows");
