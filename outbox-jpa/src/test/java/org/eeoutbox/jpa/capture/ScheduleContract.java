@@ -21,6 +21,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.operations.ReleasedStore;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -173,9 +174,9 @@ abstract class ScheduleContract {
     @Test
     void aRelayOfTheSecondReleaseSeesAnEventOnlyAfterItsRelease() throws Exception {
         append(scheduled("cancelled", PAST), scheduled("kept", PAST), delayed("delayed"));
-        try (SecondRelease release = new SecondRelease();
+        try (ReleasedStore release = new ReleasedStore("b8c7fb19");
                 Connection business = begin()) {
-            OutboxStore old = release.store(as("outbox_relay"), SHARDS);
+            OutboxStore old = release.on(as("outbox_relay"), SHARDS);
             old.open(Set.of(CHANNEL));
             assertThat(cancel(business, "cancelled")).isOne();
             assertThat(cancel(business, "delayed")).isZero();

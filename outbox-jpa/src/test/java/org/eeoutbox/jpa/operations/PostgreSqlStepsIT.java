@@ -41,10 +41,10 @@ class PostgreSqlStepsIT extends ErasureContract {
         operations.discard(queue("a", 1_030).id(), WHY);
         step(20);
         tables.pending(Event.of("a", 1_031));
-        try (ReleasedStore released = new ReleasedStore()) {
-            ackAll(claim(released.on(owner()), 20));
+        try (ReleasedStore released = new ReleasedStore("b4be424")) {
+            ackAll(claim(released.on(owner(), 8), 20));
             assertPublished("a", 12, 1L);
-            ackAll(claim(released.on(owner()), 20));
+            ackAll(claim(released.on(owner(), 8), 20));
         }
         drain();
         assertPublished("a", 1_031, 1L);

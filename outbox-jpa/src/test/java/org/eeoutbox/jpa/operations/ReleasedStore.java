@@ -5,18 +5,18 @@ import java.net.URLClassLoader;
 import javax.sql.DataSource;
 import org.eeoutbox.spi.OutboxStore;
 
-/** Loads the store of the first release from store.jar: that outbox-jpa's store package and PostgreSQL scripts. */
-final class ReleasedStore extends URLClassLoader {
+/** Loads a release's store from its store.jar: its JdbcOutboxStore, with the classes and scripts that it uses. */
+public final class ReleasedStore extends URLClassLoader {
 
     private static final String STORE = "org.eeoutbox.jpa.store.";
 
-    ReleasedStore() {
+    public ReleasedStore(String commit) {
         super(
-                new URL[] {ReleasedStore.class.getResource("/released/b4be424/store.jar")},
+                new URL[] {ReleasedStore.class.getResource("/released/" + commit + "/store.jar")},
                 ReleasedStore.class.getClassLoader());
     }
 
-    OutboxStore on(DataSource source) throws ReflectiveOperationException {
+    public OutboxStore on(DataSource source, int shards) throws ReflectiveOperationException {
         Class<?> mode = loadClass(STORE + "Schema$Mode");
         Class<?> names = loadClass(STORE + "TableNames");
         Object schema = loadClass(STORE + "Schema")
@@ -27,7 +27,7 @@ final class ReleasedStore extends URLClassLoader {
                         names.getField("DEFAULT").get(null));
         return (OutboxStore) loadClass(STORE + "JdbcOutboxStore")
                 .getConstructor(DataSource.class, schema.getClass(), int.class, boolean.class)
-                .newInstance(source, schema, 8, true);
+                .newInstance(source, schema, shards, true);
     }
 
     @Override
@@ -41,6 +41,8 @@ final class ReleasedStore extends URLClassLoader {
 
     @Override
     public URL getResource(String name) {
-        return findResource(name);
+        // A jar without scripts of its own uses today's, which are the same.
+        URL own = findResource(name);
+        return own != null ? own : super.getResource(name);
     }
 }

@@ -20,10 +20,10 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.PostgreSqlRoles;
 import org.eeoutbox.jpa.capture.DirectCapture;
-import org.eeoutbox.jpa.capture.SecondRelease;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.operations.ReleasedStore;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
@@ -51,7 +51,7 @@ class PostgreSqlHistoryIndexesIT {
     private static EmbeddedPostgres postgres;
 
     @AutoClose
-    private final SecondRelease previousRelease = new SecondRelease();
+    private final ReleasedStore previousRelease = new ReleasedStore("b8c7fb19");
 
     private final DataSource owner = postgres.getPostgresDatabase();
     private TableNames names = TableNames.DEFAULT;
@@ -123,7 +123,7 @@ class PostgreSqlHistoryIndexesIT {
         partition("open", 0);
         publish(10, -2);
         Schema schema = schema(owner);
-        OutboxStore store = previousRelease.store(owner, 1);
+        OutboxStore store = previousRelease.on(owner, 1);
         store.open(Set.of("orders"));
         AtomicInteger settled = new AtomicInteger();
         AtomicBoolean stop = new AtomicBoolean();
