@@ -2,16 +2,18 @@ package org.eeoutbox.relay.ejb;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.Causes;
 import org.eeoutbox.internal.LogLimiter;
 import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
 
@@ -21,14 +23,11 @@ import org.eeoutbox.spi.ShardId;
  */
 final class LoggingListener implements RelayListener {
 
-    /** A trouble of its own: what was told of a database that was away does not say what has to be set up anew. */
-    private static final String UNFIT = RelayLog.STORE_FAILED.name() + " unfit";
-
     /** A trouble that lasts longer is told, whatever was told before. */
     private static final long LASTING_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /** Since when there is trouble, and whether that was told. */
-    private record Trouble(long since, boolean told) {}
+    /** Since when there is trouble, and which kinds of its causes were logged. */
+    private record Trouble(long since, Set<String> told) {}
 
     private final LongSupplier clock;
     private final LogLimiter limiter;
@@ -48,18 +47,19 @@ final class LoggingListener implements RelayListener {
         }
     }
 
-    /** What to append to the message of a trouble; null if it was told before and lasts, or is held back. */
-    private String begun(String name) {
-        Trouble trouble = troubles.computeIfAbsent(name, ignored -> new Trouble(clock.getAsLong(), false));
-        if (trouble.told) {
+    /** What to append to the message of a trouble; null if this kind of cause was logged before, or is held back. */
+    private String begun(String name, String kind) {
+        Trouble trouble = troubles.computeIfAbsent(
+                name, ignored -> new Trouble(clock.getAsLong(), ConcurrentHashMap.newKeySet()));
+        if (trouble.told.contains(kind)) {
             return null;
         }
-        String more = limiter.admit(name);
+        String more = limiter.admit(name + ' ' + kind);
         if (more == null && clock.getAsLong() - trouble.since > LASTING_NANOS) {
             more = "";
         }
         if (more != null) {
-            troubles.put(name, new Trouble(trouble.since, true));
+            trouble.told.add(kind);
         }
         return more;
     }
@@ -67,13 +67,13 @@ final class LoggingListener implements RelayListener {
     /** Whether the end of a trouble is to be told, since its begin was. */
     private boolean ended(String name) {
         Trouble trouble = troubles.remove(name);
-        return trouble != null && trouble.told;
+        return trouble != null && !trouble.told.isEmpty();
     }
 
     @Override
     public void failed(OutboxEvent event, Throwable cause) {
         String kind = event.channel() + ' ' + cause.getClass().getName();
-        limited(RelayLog.SEND_FAILED, kind, event.channel(), event.id(), cause);
+        limited(RelayLog.SEND_FAILED, kind, event.channel(), event.id(), FailureText.withRootCause(cause));
     }
 
     @Override
@@ -88,9 +88,9 @@ final class LoggingListener implements RelayListener {
 
     @Override
     public void paused(String channel, Duration delay, Throwable cause) {
-        String more = begun(RelayLog.PAUSED.name() + ' ' + channel);
+        String more = begun(RelayLog.PAUSED.name() + ' ' + channel, FailureText.classes(cause));
         if (more != null) {
-            RelayLog.PAUSED.log(channel, cause, more);
+            RelayLog.PAUSED.log(channel, FailureText.withRootCause(cause), more);
         }
     }
 
@@ -118,10 +118,19 @@ final class LoggingListener implements RelayListener {
 
     @Override
     public void storeFailed(Throwable cause) {
-        String more = begun(cause instanceof OutboxConfigurationException ? UNFIT : RelayLog.STORE_FAILED.name());
+        String more = begun(RelayLog.STORE_FAILED.name(), FailureText.classes(cause) + sqlState(cause));
         if (more != null) {
             RelayLog.STORE_FAILED.log(cause, reason(cause), more);
         }
+    }
+
+    /** A driver has one class for a full disk and for a lost connection. */
+    private static String sqlState(Throwable cause) {
+        return Causes.of(cause)
+                .filter(SQLException.class::isInstance)
+                .findFirst()
+                .map(each -> " " + ((SQLException) each).getSQLState())
+                .orElse("");
     }
 
     /** What a server's pool wraps says nothing itself. */
@@ -135,8 +144,7 @@ final class LoggingListener implements RelayListener {
 
     @Override
     public void storeRecovered() {
-        boolean told = ended(UNFIT);
-        if (ended(RelayLog.STORE_FAILED.name()) || told) {
+        if (ended(RelayLog.STORE_FAILED.name())) {
             RelayLog.STORE_RECOVERED.log();
         }
     }

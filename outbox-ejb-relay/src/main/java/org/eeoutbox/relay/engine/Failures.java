@@ -1,11 +1,9 @@
 package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.internal.Causes;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -19,9 +17,6 @@ final class Failures {
     static final String NOT_ROLLED_OUT = "not-rolled-out";
 
     private static final Duration LOOK_AGAIN_FOR_NEWER = Duration.ofMinutes(1);
-
-    /** Half of what the store keeps of an error, which leaves room for the root cause. */
-    private static final int MAX_OUTER_TEXT = 1_000;
 
     private final FailureClassifier classifier;
     private final RelayConfig config;
@@ -61,13 +56,14 @@ final class Failures {
         Optional<Duration> retryAfter = hopeless || attempts >= config.retry().maxAttempts()
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(backoff.after(attempts)));
-        return new Failed(claimed, true, kind(cause), withRootCause(cause), retryAfter, holds(claimed.event()));
+        return new Failed(
+                claimed, true, kind(cause), FailureText.withRootCause(cause), retryAfter, holds(claimed.event()));
     }
 
     /** An event that has failed so often through no fault of its own, but in the way of others. */
     Failed later(Claimed claimed, Throwable cause, int times) {
         Duration delay = Duration.ofNanos(backoff.after(times));
-        return new Failed(claimed, false, kind(cause), withRootCause(cause), Optional.of(delay), true);
+        return new Failed(claimed, false, kind(cause), FailureText.withRootCause(cause), Optional.of(delay), true);
     }
 
     /** Reports a failure that has been settled. */
@@ -84,29 +80,6 @@ final class Failures {
 
     private static String kind(Throwable failure) {
         return RedactedException.original(failure).getClass().getSimpleName();
-    }
-
-    /** The outermost exception of a failed commit says only that it was rolled back. */
-    private static String withRootCause(Throwable failure) {
-        String outer = text(failure);
-        String root;
-        try {
-            root = text(Causes.of(failure).reduce(failure, (wrapper, cause) -> cause));
-        } catch (RuntimeException | Error e) {
-            return outer;
-        }
-        return outer.contains(root)
-                ? outer
-                : outer.substring(0, Math.min(outer.length(), MAX_OUTER_TEXT)) + "; root cause: " + root;
-    }
-
-    /** Exceptions are not ours: one may fail to say what it is. */
-    private static String text(Throwable cause) {
-        try {
-            return Objects.requireNonNullElse(cause.toString(), cause.getClass().getName());
-        } catch (RuntimeException | Error e) {
-            return cause.getClass().getName();
-        }
     }
 
     /** What keeps a row from being sent; empty if nothing does. */

@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,10 +64,9 @@ public final class RecentActivity implements RelayListener {
                 .add(now / INTERVAL_MILLIS, withLag ? now - event.occurredAt().toEpochMilli() : 0);
     }
 
-    /** Keeps only the class: a connector's message may quote its URL, with credentials. */
     @Override
     public void paused(String channel, Duration delay, Throwable cause) {
-        outages.put(channel, " (" + cause.getClass().getSimpleName() + ")");
+        outages.put(channel, " (" + FailureText.classes(cause) + ")");
     }
 
     @Override

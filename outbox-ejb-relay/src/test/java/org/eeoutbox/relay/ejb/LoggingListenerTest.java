@@ -160,6 +160,31 @@ class LoggingListenerTest {
     }
 
     @Test
+    void anOutageIsLoggedOncePerCauseWithItsRootCause() {
+        for (int i = 0; i < 100; i++) {
+            listener.paused("orders", Duration.ofSeconds(1), new TimeoutException("no answer"));
+            listener.paused(
+                    "orders",
+                    Duration.ofSeconds(1),
+                    new IllegalStateException("handshake failed", new SecurityException("untrusted")));
+        }
+        assertThat(lines)
+                .hasSize(2)
+                .last()
+                .asString()
+                .endsWith("handshake failed; root cause: java.lang.SecurityException: untrusted");
+    }
+
+    @Test
+    void aFullDiskIsLoggedAlsoAfterALostConnection() {
+        for (int i = 0; i < 100; i++) {
+            listener.storeFailed(new SQLException("I/O error", "08006"));
+            listener.storeFailed(new SQLException("No space left on device", "53100"));
+        }
+        assertThat(lines).hasSize(2).last().asString().endsWith("No space left on device");
+    }
+
+    @Test
     void neverLogsAPayload() {
         listener.failed(EVENT, new IllegalStateException("refused"));
         listener.ackedTooLate(EVENT);
