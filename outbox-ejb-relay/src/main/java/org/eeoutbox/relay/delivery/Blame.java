@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
@@ -19,13 +20,23 @@ final class Blame {
     /** Connection errors, insufficient resources, a server that stops or starts, and a read-only standby. */
     private static final Pattern SQL_STATES = Pattern.compile("08...|53...|57P0.|25006");
 
+    private static final Set<Integer> DISK_FULL_CODES = Set.of(1021, 1114);
+
     private Blame() {}
 
-    /** Whether the outbox's own data source or the schema registry has failed, which costs the event no attempt. */
+    /** Whether the outbox's own data source or the schema registry has failed, or a disk is full. That costs no attempt. */
     static boolean isExcused(Throwable failure) {
         return causes(failure)
-                .anyMatch(cause ->
-                        cause instanceof OutboxStoreException || cause instanceof RegistryUnavailableException);
+                .anyMatch(cause -> cause instanceof OutboxStoreException
+                        || cause instanceof RegistryUnavailableException
+                        || isDiskFull(cause));
+    }
+
+    /** A database with a full disk still answers the probe. MariaDB and MySQL have only error codes for it. */
+    private static boolean isDiskFull(Throwable cause) {
+        return cause instanceof SQLException sql
+                && ("53100".equals(sql.getSQLState())
+                        || ("HY000".equals(sql.getSQLState()) && DISK_FULL_CODES.contains(sql.getErrorCode())));
     }
 
     /** Whether some database was unavailable, not necessarily ours. */

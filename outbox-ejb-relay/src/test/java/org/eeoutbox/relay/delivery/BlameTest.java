@@ -31,6 +31,15 @@ class BlameTest {
     }
 
     @Test
+    void aFullDiskIsNotTheEventsFault() {
+        assertThat(List.of(
+                        new SQLException("could not extend file", "53100"),
+                        new SQLException("The table is full", "HY000", 1114)))
+                .allSatisfy(failure -> assertThat(new LocalChannel().classify(new IllegalStateException(failure)))
+                        .contains(Trouble.CHANNEL));
+    }
+
+    @Test
     void connectionFailuresAreRecognised() {
         Throwable emptyPool =
                 new IllegalStateException(new SQLException("pool", new jakarta.resource.ResourceException()));
