@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.eeoutbox.internal.AttributeReader;
+import org.eeoutbox.internal.Causes;
 import org.eeoutbox.internal.KafkaBatchSize;
 import org.eeoutbox.internal.Log;
 import org.eeoutbox.spi.broker.SendAbortedException;
@@ -123,10 +124,7 @@ final class KafkaPublisher implements AutoCloseable {
         } catch (SendAbortedException e) {
             submission.nackPending(e);
         } catch (KafkaException e) {
-            Throwable cause = producer != null
-                    ? e
-                    : new IOException(
-                            "Cannot create the Kafka producer: " + Objects.requireNonNullElse(e.getCause(), e), e);
+            Throwable cause = producer != null ? e : creationFailure(e);
             // Each of those that have queued up meanwhile would block as long.
             List<Submission> sameTopic = queue.stream()
                     .filter(each -> each.topic().equals(submission.topic()))
@@ -135,6 +133,18 @@ final class KafkaPublisher implements AutoCloseable {
             submission.nackPending(cause);
             sameTopic.forEach(each -> each.nackPending(cause));
         }
+    }
+
+    /** The client's message about a malformed login can quote a part of the password. */
+    private static IOException creationFailure(KafkaException failure) {
+        String prefix = "Cannot create the Kafka producer: ";
+        if (Causes.of(failure)
+                .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("JAAS config"))) {
+            return new IOException(
+                    prefix
+                            + "'sasl.jaas.config' is malformed. Check that it ends with a semicolon, and that its secrets have no line break and no quote without a backslash.");
+        }
+        return new IOException(prefix + Objects.requireNonNullElse(failure.getCause(), failure), failure);
     }
 
     /** The client expires nothing while it waits for a producer id. */

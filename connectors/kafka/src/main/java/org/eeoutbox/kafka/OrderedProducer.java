@@ -33,6 +33,7 @@ final class OrderedProducer {
     private final Thread owner = Thread.currentThread();
     private final StringSerializer keys = new StringSerializer();
     private final Producer<String, byte[]> client;
+    private final String servers;
     private volatile boolean stopped;
 
     /** Confined to the network thread, which cannot rely on a close that the owner has only begun. */
@@ -40,6 +41,7 @@ final class OrderedProducer {
 
     OrderedProducer(Map<String, Object> properties) {
         keys.configure(properties, true);
+        servers = String.valueOf(properties.get("bootstrap.servers"));
         client = new KafkaProducer<>(properties);
     }
 
@@ -88,8 +90,16 @@ final class OrderedProducer {
             stopped = true; // After a failed first login the client never sends (KAFKA-20237).
             throw e;
         } catch (KafkaException e) {
-            throw stopped ? new SendAbortedException() : e;
+            throw stopped ? new SendAbortedException() : explain(e);
         }
+    }
+
+    /** The client blames the topic for each such timeout. If the topic is missing, the broker's response is the cause. */
+    private KafkaException explain(KafkaException failure) {
+        return failure instanceof TimeoutException && failure.getCause() == null
+                ? new TimeoutException("Kafka has not answered at " + servers
+                        + ". Check that it is running, and that 'security.protocol' matches its listener.")
+                : failure;
     }
 
     private int defaultPartition(ProducerRecord<String, byte[]> record, int partitions) {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.AttributeReader;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** The producer properties of one channel. Immutable; not a record, whose {@code toString} would show passwords. */
@@ -50,6 +51,14 @@ final class ProducerSettings {
                 Set.of(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, "connector", "topic", DestinationTemplate.ATTRIBUTE));
         for (String name : names) {
             config.getOptionalValue(name, String.class).ifPresent(value -> properties.put(name, value));
+        }
+        if (properties.containsKey("config.providers")
+                && properties.values().stream()
+                        .noneMatch(value -> value.toString().contains("${"))) {
+            AttributeReader.warn(
+                    channel,
+                    "config.providers",
+                    "set, but no property refers to a provider. MicroProfile Config expands ${provider:path:key} itself, so write \\\\${provider:path:key} in a properties file.");
         }
         properties.put("key.serializer", StringSerializer.class);
         properties.put("value.serializer", ByteArraySerializer.class);

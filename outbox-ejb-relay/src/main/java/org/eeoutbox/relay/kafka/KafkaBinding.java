@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
@@ -55,12 +56,28 @@ public final class KafkaBinding implements BrokerBinding {
                 && channel.value("max.request.size").isEmpty()) {
             defaults.put("batch.size", "131072");
         }
+        if (isOwn(channel.connector())) {
+            // The client would retry until its timeout, and then not say which error the broker had given.
+            defaults.put("retries", "20");
+        }
         if (!topics(channel).isConstant()) {
             // A send to a missing topic blocks the sends to all others for this long.
             defaults.put("max.block.ms", "1000");
         }
+        defaults.putAll(loginDefaults(channel::value));
         defaults.replaceAll((attribute, value) -> channel.value(attribute).orElse(value));
         return defaults;
+    }
+
+    /** The default validator of kafka-clients 4.3 only chooses this one, but needs jose4j to load. Version 3 ignores the key. */
+    static Map<String, String> loginDefaults(Function<String, Optional<String>> attributes) {
+        boolean oauth =
+                attributes.apply("sasl.mechanism").filter("OAUTHBEARER"::equals).isPresent();
+        return oauth && attributes.apply("sasl.oauthbearer.jwks.endpoint.url").isEmpty()
+                ? Map.of(
+                        "sasl.oauthbearer.jwt.validator.class",
+                        "org.apache.kafka.common.security.oauthbearer.ClientJwtValidator")
+                : Map.of();
     }
 
     private static DestinationTemplate topics(ChannelAttributes channel) {
@@ -116,6 +133,8 @@ public final class KafkaBinding implements BrokerBinding {
         // SmallRye overrides the client's default with 1, which silently switches idempotence off too.
         channel.require("acks", smallRye ? "1" : "all", "anything else loses acked events", "all", "-1");
         checkProducer(channel);
+        channel.value(JaasSyntax.ATTRIBUTE)
+                .ifPresent(text -> channel.check(JaasSyntax.ATTRIBUTE, JaasSyntax.mayBeValid(text), JaasSyntax.RULE));
         Optional<String> servers =
                 channel.value("bootstrap.servers").or(() -> channel.global("kafka.bootstrap.servers"));
         if (servers.isEmpty()) {

@@ -35,8 +35,15 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
 
     @Override
     public Map<String, String> defaults(Settings incoming, String group) {
+        String login = incoming.attributes().get(JaasSyntax.ATTRIBUTE);
+        if (login != null && !JaasSyntax.mayBeValid(login)) {
+            throw new OutboxConfigurationException("'" + JaasSyntax.ATTRIBUTE + "' of the channel '" + incoming.name()
+                    + "' must be " + JaasSyntax.RULE + ".");
+        }
         Map<String, String> defaults =
                 new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));
+        defaults.putAll(KafkaBinding.loginDefaults(
+                name -> Optional.ofNullable(incoming.attributes().get(name))));
         if (!incoming.connector().contains("liberty")) {
             // The inbox reads CloudEvents itself; the connector's dead letter of a structured one would lose its body.
             defaults.put("cloud-events", "false");
