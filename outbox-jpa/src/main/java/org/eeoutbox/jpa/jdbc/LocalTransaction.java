@@ -37,8 +37,10 @@ public final class LocalTransaction {
     private <T> T run(Duration idleTimeout, Work<T> work) throws SQLException {
         T result;
         try {
-            poolIsolation = connection.getTransactionIsolation();
-            if (poolIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+            int isolation = connection.getTransactionIsolation();
+            if (isolation != Connection.TRANSACTION_READ_COMMITTED
+                    && !sql.syntax().beginReadCommitted(connection)) {
+                poolIsolation = isolation;
                 connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             }
             begin(idleTimeout);

@@ -10,14 +10,21 @@ public final class SqlErrors {
 
     private SqlErrors() {}
 
-    /** The end of a sentence: the database's message and, if a privilege is missing, the fix. */
+    /** The end of a sentence: the database's message and, where it is known, the fix. */
     public static String describe(SQLException e) {
         String message = String.valueOf(e.getMessage()).strip();
         return " (SQLState " + e.getSQLState() + "): " + message + (message.endsWith(".") ? "" : ".")
-                + ("42501".equals(e.getSQLState()) || "42000".equals(e.getSQLState())
-                        ? " If a privilege is missing: roles.sql, under META-INF/outbox/ddl in outbox-jpa's jar,"
-                                + " grants what each part of the outbox needs."
-                        : "");
+                + advice(String.valueOf(e.getSQLState()));
+    }
+
+    private static String advice(String state) {
+        return switch (state) {
+            case "42501", "42000" ->
+                " If a privilege is missing: roles.sql, under META-INF/outbox/ddl in outbox-jpa's jar,"
+                        + " grants what each part of the outbox needs.";
+            case "42P05", "26000" -> " Behind PgBouncer, add prepareThreshold=0 to the JDBC URL.";
+            default -> "";
+        };
     }
 
     /** The first SQLException in a chain of causes. */

@@ -114,6 +114,14 @@ public interface Syntax {
     /** Makes the transaction's next statements use indexes that the planner would underrate, or ends that. */
     default void preferIndexes(Connection connection, boolean prefer) throws SQLException {}
 
+    /**
+     * Turns auto-commit off, and makes the transaction that begins READ COMMITTED without changing the session. Returns
+     * false, and does nothing, if the database cannot do that.
+     */
+    default boolean beginReadCommitted(Connection connection) throws SQLException {
+        return false;
+    }
+
     /** Applies session settings before a local transaction, which the server should end if it idles too long. */
     default void begin(Connection connection, Duration idleTimeout) throws SQLException {}
 

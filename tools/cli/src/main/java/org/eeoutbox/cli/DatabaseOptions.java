@@ -58,6 +58,10 @@ final class DatabaseOptions {
         login.putAll(address.credentials());
         put(login, "user", user);
         put(login, "password", password());
+        if (address.database().equals("postgresql")) {
+            // Named statements fail behind a transaction pooler.
+            login.setProperty("prepareThreshold", "0");
+        }
         if (address.database().equals("h2") && !mayCreate) {
             // Else H2 makes an empty database of a name that is misspelt.
             login.setProperty("IFEXISTS", "TRUE");

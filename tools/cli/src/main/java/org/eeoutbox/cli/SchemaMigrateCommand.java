@@ -33,8 +33,10 @@ final class SchemaMigrateCommand extends BaseCommand {
         try (Connection connection = database.dataSource(environment(), true).getConnection()) {
             Scripts scripts = new Scripts(Dialect.of(connection), names);
             // A run that waited for the lock must see what its predecessor committed.
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-            connection.setAutoCommit(false);
+            if (!scripts.dialect().beginReadCommitted(connection)) {
+                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+                connection.setAutoCommit(false);
+            }
             lock(Sql.verbatim(connection), scripts.dialect().name());
             int before = scripts.installed(connection);
             SchemaStatus status = migrate(connection, scripts);

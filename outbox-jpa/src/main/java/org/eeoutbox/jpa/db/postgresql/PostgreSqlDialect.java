@@ -112,6 +112,14 @@ public final class PostgreSqlDialect implements Dialect {
                 + " retry such transactions.");
     }
 
+    /** Behind a transaction pooler, a session's level would stay with the server connection, for the next client. */
+    @Override
+    public boolean beginReadCommitted(Connection connection) throws SQLException {
+        connection.setAutoCommit(false);
+        Sql.verbatim(connection).execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        return true;
+    }
+
     @Override
     public boolean receive(CallerSql sql, String consumer, String eventId) {
         return !sql.query(RECEIVE, consumer, eventId).isEmpty();
