@@ -55,6 +55,11 @@ public interface Diagnostics {
         return List.of();
     }
 
+    /** The catalog's estimate of a table's rows, which needs no SELECT on it; 0 if this user gets none. */
+    default long estimatedRows(Sql sql, Names names, String table) throws SQLException {
+        return 0;
+    }
+
     /** Finds settings with which a crash loses commits. */
     List<Finding> durability(Sql sql) throws SQLException;
 

@@ -65,6 +65,13 @@ public record RetentionRules(List<RetentionRule> all, Instant now) {
         return Duration.between(idleSince, now).toMillis() > period;
     }
 
+    /** The rules by which a channel's counters never expire. */
+    public List<RetentionRule> keepingCounters() {
+        return of(Kind.COUNTERS)
+                .filter(rule -> rule.millis() == RetentionRule.FOREVER)
+                .toList();
+    }
+
     /** The time before which an application may remove history, if it passes the rows to its own archive first. */
     Instant historyCutoff(String application) {
         return otherArchives(application).stream()

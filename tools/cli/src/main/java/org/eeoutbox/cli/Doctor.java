@@ -65,7 +65,7 @@ final class Doctor {
                                 : List.of(Finding.skipped(
                                         "This user lacks the privilege to read events.",
                                         "Run 'outboxctl doctor' as a user with the operator role.")))));
-        results.put("retention", attempt(from(2, () -> new RetentionCheck(sql, diagnostics).run())));
+        results.put("retention", attempt(from(2, () -> new RetentionCheck(sql, diagnostics, names).run())));
         return results;
     }
 

@@ -108,6 +108,7 @@ abstract class DoctorContract {
     @AfterEach
     void emptyTables() throws SQLException {
         script("DELETE FROM outbox_event;\nDELETE FROM outbox_waiting;\nDELETE FROM outbox_channel");
+        script("DELETE FROM outbox_inbox_sequence");
     }
 
     @Test
@@ -130,10 +131,27 @@ abstract class DoctorContract {
                 .containsExactlyInAnyOrder("running", "previous");
     }
 
+    /** The script sets the catalog's estimate of the counters to ROWS. */
+    void assertFindsCountersThatNeverExpire(String estimate, String... options) throws SQLException {
+        register("shop", 14);
+        assertThat(findings("retention", options)).isEmpty();
+        script(estimate.replace("ROWS", "2000000"));
+        assertThat(findings("retention", options))
+                .contains(
+                        "warning shop_aggregate has about 2000000", "[orders]", "[shop]", "outbox.aggregate.retention");
+        register("shop", 14, Optional.of(Duration.ofDays(30)));
+        assertThat(findings("retention", options)).isEmpty();
+        script(estimate.replace("ROWS", "0"));
+    }
+
     private void register(String name, int inboxDays) throws SQLException {
+        register(name, inboxDays, Optional.empty());
+    }
+
+    private void register(String name, int inboxDays, Optional<Duration> counters) throws SQLException {
         DataSource source = dataSource();
         RetentionPeriods periods =
-                new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(inboxDays));
+                new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(inboxDays), counters);
         new Registration(
                         new Application(name, Set.of("orders"), periods, List.of(), "", true),
                         Optional.of(source),

@@ -3,6 +3,7 @@ package org.eeoutbox.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,15 @@ abstract class DoctorInnoDbContract extends DoctorContract {
     @Test
     void findsMissingPrivileges() throws SQLException {
         assertOperatorPrivileges();
+    }
+
+    @Test
+    void findsCountersThatNeverExpire() throws SQLException {
+        if (server.product() == DatabaseProduct.MYSQL) {
+            sql.execute("SET GLOBAL information_schema_stats_expiry = 0");
+        }
+        assertFindsCountersThatNeverExpire(
+                "ANALYZE TABLE shop_aggregate;\nUPDATE mysql.innodb_table_stats SET n_rows = ROWS WHERE table_name = 'shop_aggregate';\nFLUSH TABLE shop_aggregate");
     }
 
     @Test

@@ -53,6 +53,13 @@ class DoctorPostgreSqlIT extends DoctorContract {
     }
 
     @Test
+    void findsCountersThatNeverExpireWithoutReadingThem() throws SQLException {
+        sql.execute("CREATE USER viewer; GRANT SELECT ON outbox_schema, outbox_inbox_sequence TO viewer");
+        assertFindsCountersThatNeverExpire(
+                "UPDATE pg_class SET reltuples = ROWS WHERE oid = to_regclass('shop_aggregate')", "--user viewer");
+    }
+
+    @Test
     void findsUnsafeSettings() throws SQLException {
         sql.execute(
                 "CREATE USER hasty SUPERUSER; ALTER USER hasty SET synchronous_commit = off;"

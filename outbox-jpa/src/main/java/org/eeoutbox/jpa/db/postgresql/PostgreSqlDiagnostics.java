@@ -34,6 +34,14 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         return sql.exists("SELECT 1 WHERE has_column_privilege('" + table + "', ?, 'UPDATE')", column);
     }
 
+    @Override
+    public long estimatedRows(Sql sql, Names names, String table) throws SQLException {
+        return sql.first(
+                        row -> row.getLong(1),
+                        "SELECT GREATEST(reltuples, 0)::bigint FROM pg_class WHERE oid = to_regclass('" + table + "')")
+                .orElse(0L);
+    }
+
     /** Upgrades leave large partitions without the indexes, since building them there would block relays. */
     @Override
     public List<Finding> indexes(Sql sql, Dialect dialect, Names names) throws SQLException {

@@ -3,10 +3,12 @@ package org.eeoutbox.jpa.dialect.innodb;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.Finding;
+import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.jspecify.annotations.NullMarked;
 
@@ -60,12 +62,31 @@ public final class InnoDbDiagnostics implements Diagnostics {
     }
 
     @Override
+    public long estimatedRows(Sql sql, Names names, String table) throws SQLException {
+        String schema = names.schema() == null ? "DATABASE()" : "'" + names.schema() + "'";
+        return Sql.verbatim(sql.connection())
+                .first(
+                        row -> row.getLong(1),
+                        "SELECT table_rows FROM information_schema.tables WHERE table_schema = " + schema
+                                + " AND table_name = ?",
+                        names.value(table))
+                .orElse(0L);
+    }
+
+    @Override
     public List<Finding> isolation(Sql sql) throws SQLException {
-        return sql.list(
-                row -> Finding.error(
-                        "binlog_format is STATEMENT, which rejects the relay's writes at READ COMMITTED.",
-                        set("binlog_format = 'ROW'")),
-                "SELECT 1 FROM DUAL WHERE @@log_bin AND @@binlog_format = 'STATEMENT'");
+        List<Finding> findings = new ArrayList<>();
+        if (sql.exists("SELECT 1 FROM DUAL WHERE @@log_bin AND @@binlog_format = 'STATEMENT'")) {
+            findings.add(Finding.error(
+                    "binlog_format is STATEMENT, which rejects the relay's writes at READ COMMITTED.",
+                    set("binlog_format = 'ROW'")));
+        }
+        if (sql.exists("SHOW GLOBAL VARIABLES WHERE variable_name = 'wsrep_on' AND value = 'ON'")) {
+            findings.add(Finding.error(
+                    "This server is a Galera node. Row locks hold on one node only, so events can be published out of order.",
+                    "Use one primary with semi-synchronous replicas."));
+        }
+        return findings;
     }
 
     /** MariaDB's value 3 flushes at commit too. */
