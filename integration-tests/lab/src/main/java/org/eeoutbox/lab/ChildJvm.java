@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** One run of a Java program in a process of its own, tied to this JVM by its standard input. Not thread-safe. */
@@ -33,11 +34,16 @@ public final class ChildJvm implements AutoCloseable {
      * @return the running program
      */
     public static ChildJvm start(String classPath, List<String> jvmArguments, List<String> mainAndArguments, Path log) {
-        return start(Jdks.current(), classPath, jvmArguments, mainAndArguments, log);
+        return start(Jdks.current(), Map.of(), classPath, jvmArguments, mainAndArguments, log);
     }
 
     static ChildJvm start(
-            Path jdk, String classPath, List<String> jvmArguments, List<String> mainAndArguments, Path log) {
+            Path jdk,
+            Map<String, String> environment,
+            String classPath,
+            List<String> jvmArguments,
+            List<String> mainAndArguments,
+            Path log) {
         List<String> command = new ArrayList<>();
         // A Ctrl-C in a terminal reaches every process of the group; only the parent shall act on it.
         command.addAll(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
@@ -46,9 +52,10 @@ public final class ChildJvm implements AutoCloseable {
         command.addAll(
                 List.of("-cp", classPath + File.pathSeparator + Classpath.of(Tether.class), Tether.class.getName()));
         command.addAll(mainAndArguments);
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
         try {
-            return new ChildJvm(new ProcessBuilder(command)
-                    .redirectErrorStream(true)
+            return new ChildJvm(builder.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start());
         } catch (IOException e) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -113,6 +114,11 @@ public final class KafkaBroker implements BrokerProcess {
                         directory.resolve("server.properties").toString()),
                 log());
         awaitReady();
+    }
+
+    /** Whether its process runs. A broker stops by itself when it cannot write. */
+    public boolean isAlive() {
+        return process.isAlive();
     }
 
     /** Stops the broker in good order; its data stay. */
@@ -315,6 +321,13 @@ public final class KafkaBroker implements BrokerProcess {
          */
         public Builder fast() {
             jvmArguments = List.of("-Xmx1g", "-Djava.awt.headless=true");
+            return this;
+        }
+
+        /** Sets a system property of the broker's JVM. Call it after {@link #fast()}. */
+        public Builder systemProperty(String key, String value) {
+            jvmArguments = Stream.concat(jvmArguments.stream(), Stream.of("-D" + key + "=" + value))
+                    .toList();
             return this;
         }
 

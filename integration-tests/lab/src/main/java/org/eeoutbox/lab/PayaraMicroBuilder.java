@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Options of a {@link PayaraMicro}; each has a default. Not thread-safe. */
 public final class PayaraMicroBuilder {
@@ -13,6 +15,7 @@ public final class PayaraMicroBuilder {
     private final List<String> jvmArguments = new ArrayList<>();
     private final List<String> deployments = new ArrayList<>();
     private final List<String> libraries = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
     private final StringBuilder resources = new StringBuilder();
     private Path directory;
     private int port;
@@ -131,6 +134,12 @@ public final class PayaraMicroBuilder {
         return jvmArgument("-D" + key + "=" + value);
     }
 
+    /** Sets an environment variable of the server. */
+    public PayaraMicroBuilder environment(String name, String value) {
+        environment.put(name, value);
+        return this;
+    }
+
     /**
      * Makes a JDBC resource before the applications are deployed.
      *
@@ -153,7 +162,10 @@ public final class PayaraMicroBuilder {
         List<String> jvm = jvm(home);
         List<String> arguments = arguments(home, chosen);
         PayaraMicro server = new PayaraMicro(
-                home, directory == null, chosen, log -> ChildJvm.start(jdk, jar.toString(), jvm, arguments, log));
+                home,
+                directory == null,
+                chosen,
+                log -> ChildJvm.start(jdk, environment, jar.toString(), jvm, arguments, log));
         server.start();
         return server;
     }
