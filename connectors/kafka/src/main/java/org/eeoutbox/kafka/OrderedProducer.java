@@ -97,8 +97,7 @@ final class OrderedProducer {
     /** The client blames the topic for each such timeout. If the topic is missing, the broker's response is the cause. */
     private KafkaException explain(KafkaException failure) {
         return failure instanceof TimeoutException && failure.getCause() == null
-                ? new TimeoutException("Kafka has not answered at " + servers
-                        + ". Check that it is running, and that 'security.protocol' matches its listener.")
+                ? new BrokerUnreachableException(servers)
                 : failure;
     }
 
