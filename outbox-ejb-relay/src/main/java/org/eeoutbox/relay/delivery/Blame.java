@@ -22,6 +22,9 @@ final class Blame {
 
     private static final Set<Integer> DISK_FULL_CODES = Set.of(1021, 1114);
 
+    /** Temporary space is free again after the rollback, so the event's own statement may have used it up. */
+    private static final Pattern TEMPORARY = Pattern.compile("pgsql_tmp|temporary file|#sql");
+
     private Blame() {}
 
     /** Whether the outbox's own data source or the schema registry has failed, or a disk is full. That costs no attempt. */
@@ -36,7 +39,8 @@ final class Blame {
     private static boolean isDiskFull(Throwable cause) {
         return cause instanceof SQLException sql
                 && ("53100".equals(sql.getSQLState())
-                        || ("HY000".equals(sql.getSQLState()) && DISK_FULL_CODES.contains(sql.getErrorCode())));
+                        || ("HY000".equals(sql.getSQLState()) && DISK_FULL_CODES.contains(sql.getErrorCode())))
+                && !TEMPORARY.matcher(String.valueOf(sql.getMessage())).find();
     }
 
     /** Whether some database was unavailable, not necessarily ours. */

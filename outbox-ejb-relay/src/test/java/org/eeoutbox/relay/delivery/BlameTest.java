@@ -19,6 +19,8 @@ class BlameTest {
                         new TimeoutException(),
                         new SQLException("duplicate", "23505"),
                         new SQLException("refused", "08001"),
+                        new SQLException("could not write to file \"base/pgsql_tmp/pgsql_tmp7.0\"", "53100"),
+                        new SQLException("The table '/tmp/#sql1_2' is full", "HY000", 1114),
                         new StackOverflowError()))
                 .allSatisfy(failure ->
                         assertThat(new LocalChannel().classify(failure)).contains(Trouble.EVENT));
