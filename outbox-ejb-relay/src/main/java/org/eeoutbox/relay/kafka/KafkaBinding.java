@@ -134,7 +134,7 @@ public final class KafkaBinding implements BrokerBinding {
         channel.require("acks", smallRye ? "1" : "all", "anything else loses acked events", "all", "-1");
         checkProducer(channel);
         channel.value(JaasSyntax.ATTRIBUTE)
-                .ifPresent(text -> channel.check(JaasSyntax.ATTRIBUTE, JaasSyntax.mayBeValid(text), JaasSyntax.RULE));
+                .ifPresent(text -> JaasSyntax.check(text, channel.describe(JaasSyntax.ATTRIBUTE)));
         Optional<String> servers =
                 channel.value("bootstrap.servers").or(() -> channel.global("kafka.bootstrap.servers"));
         if (servers.isEmpty()) {

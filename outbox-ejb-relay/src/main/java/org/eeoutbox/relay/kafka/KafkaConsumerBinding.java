@@ -36,9 +36,8 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
     @Override
     public Map<String, String> defaults(Settings incoming, String group) {
         String login = incoming.attributes().get(JaasSyntax.ATTRIBUTE);
-        if (login != null && !JaasSyntax.mayBeValid(login)) {
-            throw new OutboxConfigurationException("'" + JaasSyntax.ATTRIBUTE + "' of the channel '" + incoming.name()
-                    + "' must be " + JaasSyntax.RULE + ".");
+        if (login != null) {
+            JaasSyntax.check(login, "'" + JaasSyntax.ATTRIBUTE + "' of the channel '" + incoming.name() + "'");
         }
         Map<String, String> defaults =
                 new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));

@@ -62,6 +62,17 @@ class ChannelReaderTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"\"TOPSECRET\"", "\"TOPSECRET\n\";", "\"a\"TOPSECRET\";"})
+    void aMalformedLoginIsRejectedWithoutItsPassword(String password) {
+        Config config = Configured.channel(OWN + "sasl.jaas.config", "Login required password=" + password);
+
+        assertThatThrownBy(() -> read(config))
+                .hasMessageStartingWith("'" + OWN + "sasl.jaas.config' is malformed")
+                .hasMessageNotContaining("TOPSECRET")
+                .hasNoCause();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"orders", "default-kafka-broker"})
     void aMapOverridesADefault(String identifier) {
         Config config = Configured.with(OWN + "connector", "smallrye-kafka");

@@ -71,6 +71,7 @@ class SaslTest {
                 "Login required password=\"a\"b\";",
                 "Login required password=\"a\"",
                 "Login password=\"a\";",
+                "Login required password=\"a\"b${c\";",
                 "Login required password=\"${dir:/etc/kafka:password}\""
             })
     void rejectsAMalformedLogin(String login) {
