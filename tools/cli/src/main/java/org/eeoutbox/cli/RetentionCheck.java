@@ -52,7 +52,8 @@ record RetentionCheck(Sql sql, Diagnostics diagnostics, TableNames names) {
                                 + " counters, one per aggregate, and those of the channels "
                                 + distinct(keeping, RetentionRule::subject) + " never expire.",
                         "Set " + RetentionPeriods.COUNTERS_KEY + ", for example to 30d, in the applications "
-                                + distinct(keeping, RetentionRule::application) + "."));
+                                + distinct(keeping, RetentionRule::application)
+                                + ". It needs schema version 3 with its roles, and no node of the first release."));
     }
 
     private static List<String> distinct(List<RetentionRule> rules, Function<RetentionRule, String> part) {

@@ -81,7 +81,9 @@ public final class InnoDbDiagnostics implements Diagnostics {
                     "binlog_format is STATEMENT, which rejects the relay's writes at READ COMMITTED.",
                     set("binlog_format = 'ROW'")));
         }
-        if (sql.exists("SHOW GLOBAL VARIABLES WHERE variable_name = 'wsrep_on' AND value = 'ON'")) {
+        // Percona has wsrep_on only for sessions, and turns it on even without a provider.
+        if (sql.exists("SHOW VARIABLES WHERE variable_name = 'wsrep_on' AND value = 'ON'")
+                && sql.exists("SHOW VARIABLES WHERE variable_name = 'wsrep_provider' AND value NOT IN ('', 'none')")) {
             findings.add(Finding.error(
                     "This server is a Galera node. Row locks hold on one node only, so events can be published out of order.",
                     "Use one primary with semi-synchronous replicas."));
