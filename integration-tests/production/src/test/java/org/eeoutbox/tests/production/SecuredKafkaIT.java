@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
@@ -90,7 +89,8 @@ class SecuredKafkaIT {
                 .reactiveMessaging()
                 .systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(wildFly::systemProperty);
-        try (ServerProcess server = wildFly.deploy(war(login, name, shop)).start()) {
+        try (ServerProcess server = wildFly.deploy(war(login, name, shop).forWildFly(directory.resolve(name)))
+                .start()) {
             assertDelivers(server, shop);
         }
     }
@@ -101,19 +101,29 @@ class SecuredKafkaIT {
         String name = name("liberty", login);
         Shop shop = Shop.create(postgres, name);
         OpenLiberty liberty = OpenLiberty.in(Files.createDirectories(directory.resolve(name)))
-                .serverXml(Files.readString(Path.of("../../examples/quickstart/server.xml")))
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+                .serverXml(serverXml(shop))
+                .file("postgresql.jar", postgres.product().driverJar())
                 .systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(liberty::systemProperty);
-        try (ServerProcess server = liberty.deploy(war(login, name, shop)).start()) {
+        try (ServerProcess server = liberty.deploy(war(login, name, shop).forOpenLiberty(directory.resolve(name)))
+                .start()) {
             assertDelivers(server, shop);
         }
     }
 
-    private static Path war(String login, String name, Shop shop) throws Exception {
+    private static String serverXml(Shop shop) throws IOException {
+        return Files.readString(Path.of("../../examples/quickstart/server.xml"))
+                .replace("h2", "postgresql")
+                .replace(
+                        "id=\"DefaultDataSource\"",
+                        "jndiName=\"jdbc/shop\" isolationLevel=\"TRANSACTION_READ_COMMITTED\"")
+                .replaceFirst(
+                        "<properties .*", "<properties.postgresql URL=\"" + shop.jdbcUrl() + "\" user=\"postgres\"/>");
+    }
+
+    private static ShopWar war(String login, String name, Shop shop) throws Exception {
         kafka.createWithAcls(name);
-        return new ShopWar("shop", shop.jdbcUrl(), kafka.settings(login, name), List.of(Orders.class, Billing.class))
-                .forOthers(directory.resolve(name));
+        return new ShopWar("shop", shop.jdbcUrl(), kafka.settings(login, name), List.of(Orders.class, Billing.class));
     }
 
     private static void assertDelivers(ServerProcess server, Shop shop) throws Exception {

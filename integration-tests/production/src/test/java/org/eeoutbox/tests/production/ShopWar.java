@@ -10,46 +10,50 @@ import org.eeoutbox.tests.production.app.Api;
 import org.eeoutbox.tests.production.app.Login;
 import org.eeoutbox.tests.production.app.OrderChanged;
 
-/** Assembles an application that brings its own data source. */
+/** Assembles an application for one of the servers. */
 record ShopWar(String name, String jdbcUrl, String config, List<Class<?>> classes) {
 
     private static final Path LIBRARIES = Path.of("target/libraries.war");
+    private static final Predicate<String> WITHOUT_SMALLRYE =
+            jar -> jar.matches("(outbox-(?!smallrye|starter|console)|uuid-creator|slf4j-api|kafka-clients).*");
 
     Path forPayara(Path directory) throws IOException {
         boolean console = classes.contains(Login.class);
-        String validation = """
+        return withDataSource(build(directory, jar -> console || !jar.startsWith("outbox-console")), """
 <property><name>fish.payara.is-connection-validation-required</name><value>true</value></property>
 <property><name>fish.payara.connection-validation-method</name><value>custom-validation</value></property>
 <property><name>fish.payara.validation-classname</name>
-  <value>org.glassfish.api.jdbc.validation.PostgresConnectionValidation</value></property>""";
-        return build(directory, validation, jar -> console || !jar.startsWith("outbox-console"))
-                .path();
+  <value>org.glassfish.api.jdbc.validation.PostgresConnectionValidation</value></property>""");
     }
 
-    /** For a server that has Reactive Messaging, and no PostgreSQL driver. */
-    Path forOthers(Path directory) throws IOException {
-        return build(
-                        directory,
-                        "",
-                        jar -> jar.matches(
-                                "(outbox-(?!smallrye|starter|console)|uuid-creator|slf4j-api|kafka-clients).*"))
-                .withLibrary(Classpath.jar("org.postgresql.Driver"))
-                .path();
+    Path forWildFly(Path directory) throws IOException {
+        return withDataSource(
+                build(directory, WITHOUT_SMALLRYE).withLibrary(Classpath.jar("org.postgresql.Driver")), "");
     }
 
-    private War build(Path directory, String poolProperties, Predicate<String> libraries) throws IOException {
+    /** The server has to define jdbc/shop. It has no Jackson, which Kafka's OAuth login needs. */
+    Path forOpenLiberty(Path directory) throws IOException {
+        War war = build(directory, WITHOUT_SMALLRYE).withResource("META-INF/persistence.xml", unit("jdbc/shop"));
+        for (String type : List.of("databind.ObjectMapper", "core.JsonParser", "annotation.JsonProperty")) {
+            war.withLibrary(Classpath.jar("com.fasterxml.jackson." + type));
+        }
+        return war.path();
+    }
+
+    private War build(Path directory, Predicate<String> libraries) throws IOException {
         War war = War.create(directory.resolve(name + ".war"))
                 .withLibrariesOf(LIBRARIES, libraries)
                 .withClass(Api.class)
                 .withClass(OrderChanged.class)
-                .withResource("META-INF/microprofile-config.properties", config)
-                .withResource("META-INF/persistence.xml", """
-<persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-  <persistence-unit name="shop">
-    <jta-data-source>java:app/jdbc/shop</jta-data-source>
-    <mapping-file>META-INF/outbox-orm.xml</mapping-file>
-  </persistence-unit>
-</persistence>""")
+                .withResource("META-INF/microprofile-config.properties", config);
+        for (Class<?> type : classes) {
+            war.withClass(type);
+        }
+        return war;
+    }
+
+    private Path withDataSource(War war, String poolProperties) throws IOException {
+        return war.withResource("META-INF/persistence.xml", unit("java:app/jdbc/shop"))
                 .withFile("WEB-INF/web.xml", """
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
   <data-source>
@@ -59,12 +63,18 @@ record ShopWar(String name, String jdbcUrl, String config, List<Class<?>> classe
     <user>postgres</user>
     <password>postgres</password>
     %s
-    <isolation-level>TRANSACTION_READ_COMMITTED</isolation-level>
   </data-source>
-</web-app>""".formatted(jdbcUrl.replace("&", "&amp;"), poolProperties));
-        for (Class<?> type : classes) {
-            war.withClass(type);
-        }
-        return war;
+</web-app>""".formatted(jdbcUrl.replace("&", "&amp;"), poolProperties))
+                .path();
+    }
+
+    private static String unit(String dataSource) {
+        return """
+<persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+  <persistence-unit name="shop">
+    <jta-data-source>%s</jta-data-source>
+    <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+  </persistence-unit>
+</persistence>""".formatted(dataSource);
     }
 }
