@@ -11,7 +11,7 @@ final class JaasSyntax {
 
     static final String ATTRIBUTE = "sasl.jaas.config";
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^}]*:[^}]*}");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^}]*}");
 
     private JaasSyntax() {}
 
