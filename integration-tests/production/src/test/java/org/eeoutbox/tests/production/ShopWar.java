@@ -14,8 +14,6 @@ import org.eeoutbox.tests.production.app.OrderChanged;
 record ShopWar(String name, String jdbcUrl, String config, List<Class<?>> classes) {
 
     private static final Path LIBRARIES = Path.of("target/libraries.war");
-    private static final Predicate<String> WITHOUT_SMALLRYE =
-            jar -> jar.matches("(outbox-(?!smallrye|starter|console)|uuid-creator|slf4j-api|kafka-clients).*");
 
     Path forPayara(Path directory) throws IOException {
         boolean console = classes.contains(Login.class);
@@ -28,16 +26,20 @@ record ShopWar(String name, String jdbcUrl, String config, List<Class<?>> classe
 
     Path forWildFly(Path directory) throws IOException {
         return withDataSource(
-                build(directory, WITHOUT_SMALLRYE).withLibrary(Classpath.jar("org.postgresql.Driver")), "");
+                build(directory, ShopWar::isNotSmallRye).withLibrary(Classpath.jar("org.postgresql.Driver")), "");
     }
 
     /** The server has to define jdbc/shop. It has no Jackson, which Kafka's OAuth login needs. */
     Path forOpenLiberty(Path directory) throws IOException {
-        War war = build(directory, WITHOUT_SMALLRYE).withResource("META-INF/persistence.xml", unit("jdbc/shop"));
+        War war = build(directory, ShopWar::isNotSmallRye).withResource("META-INF/persistence.xml", unit("jdbc/shop"));
         for (String type : List.of("databind.ObjectMapper", "core.JsonParser", "annotation.JsonProperty")) {
             war.withLibrary(Classpath.jar("com.fasterxml.jackson." + type));
         }
         return war.path();
+    }
+
+    private static boolean isNotSmallRye(String jar) {
+        return jar.matches("(outbox-(?!smallrye|starter|console)|uuid-creator|slf4j-api|kafka-clients).*");
     }
 
     private War build(Path directory, Predicate<String> libraries) throws IOException {
