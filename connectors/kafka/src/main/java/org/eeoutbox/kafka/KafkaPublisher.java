@@ -140,9 +140,9 @@ final class KafkaPublisher implements AutoCloseable {
         String prefix = "Cannot create the Kafka producer: ";
         if (Causes.of(failure)
                 .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("JAAS config"))) {
-            return new IOException(
-                    prefix
-                            + "'sasl.jaas.config' is malformed. Check that it ends with a semicolon, and that its secrets have no line break and no quote without a backslash.");
+            return new IOException(prefix
+                    + "'sasl.jaas.config' is malformed. Check that it ends with a semicolon, and that its"
+                    + " secrets have no line break and no quote without a backslash.");
         }
         return new IOException(prefix + Objects.requireNonNullElse(failure.getCause(), failure), failure);
     }

@@ -58,7 +58,8 @@ final class ProducerSettings {
             AttributeReader.warn(
                     channel,
                     "config.providers",
-                    "set, but no property refers to a provider. MicroProfile Config expands ${provider:path:key} itself, so write \\\\${provider:path:key} in a properties file.");
+                    "set, but no property refers to a provider. MicroProfile Config expands"
+                            + " ${provider:path:key} itself, so write \\\\${provider:path:key} in a properties file.");
         }
         properties.put("key.serializer", StringSerializer.class);
         properties.put("value.serializer", ByteArraySerializer.class);

@@ -18,9 +18,9 @@ final class JaasSyntax {
     /** Throws if the text is malformed. The message has the description of its key, and nothing of the text. */
     static void check(String text, String key) {
         if (!mayBeValid(text)) {
-            throw new OutboxConfigurationException(
-                    key
-                            + " is malformed. Write it as: LoginModule required name=\"value\"; with the semicolon. A value must have no line break, and a backslash before each quote and backslash.");
+            throw new OutboxConfigurationException(key
+                    + " is malformed. Write it as: LoginModule required name=\"value\"; with the semicolon. A"
+                    + " value must have no line break, and a backslash before each quote and backslash.");
         }
     }
 
