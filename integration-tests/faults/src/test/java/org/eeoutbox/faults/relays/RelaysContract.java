@@ -41,6 +41,8 @@ abstract class RelaysContract extends RelaysFixture {
             node.get();
         }
         nodes.shutdown();
+        // On a busy machine, the first relay can drain the first backlog before any other has connected.
+        ids.addAll(store("b", 100, 20));
         eventually().until(() -> topic.shares().size() > 1);
         topic.answerAfter(0);
         drained();

@@ -129,6 +129,10 @@ abstract class RelaysFixture {
 
     /** Stores so many events of each aggregate, in turns, as one transaction of capture would. */
     static List<UUID> store(int aggregates, int eventsEach) throws SQLException {
+        return store("a", aggregates, eventsEach);
+    }
+
+    static List<UUID> store(String prefix, int aggregates, int eventsEach) throws SQLException {
         List<UUID> ids = new ArrayList<>();
         try (Connection connection = database().getConnection();
                 PreparedStatement insert = connection.prepareStatement("INSERT INTO outbox_event (channel, shard, id,"
@@ -142,9 +146,9 @@ abstract class RelaysFixture {
                     ids.add(id);
                     insert.setInt(1, aggregate % SHARDS);
                     insert.setObject(2, dialect.parameter(id));
-                    insert.setString(3, "a" + aggregate);
+                    insert.setString(3, prefix + aggregate);
                     insert.setInt(4, sequence);
-                    insert.setBytes(5, ("a" + aggregate + " " + sequence).getBytes(StandardCharsets.UTF_8));
+                    insert.setBytes(5, (prefix + aggregate + " " + sequence).getBytes(StandardCharsets.UTF_8));
                     insert.addBatch();
                 }
             }
