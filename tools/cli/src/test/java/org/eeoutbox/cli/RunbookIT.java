@@ -149,6 +149,21 @@ class RunbookIT {
         statusShowsNothingUnpublished();
     }
 
+    /** FullDiskIT fills the disk itself. */
+    @Test
+    @DisplayName("Full disk")
+    void theSlotThatKeepsTheWalIsFound() throws SQLException {
+        database.sql("SELECT pg_create_logical_replication_slot('forgotten', 'pgoutput')");
+        UUID delayed = shop.fire("1", "{}");
+
+        assertThat(run(OPERATOR, "doctor", 1)).contains("'forgotten' has no reader");
+        database.sql("SELECT pg_drop_replication_slot('forgotten')");
+        shop.drain();
+
+        assertThat(shop.published()).containsExactly(delayed);
+        statusShowsNothingUnpublished();
+    }
+
     @Test
     @DisplayName("Expired or leaked credentials")
     void onlyTheNewPasswordWorks() throws SQLException {
