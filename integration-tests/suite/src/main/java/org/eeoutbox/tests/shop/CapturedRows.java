@@ -24,7 +24,7 @@ abstract class CapturedRows {
     @BeforeEach
     void emptyTables() throws SQLException {
         Shops.createTable(dataSource);
-        TestDatabase.empty(dataSource, "purchase_order", "outbox_event", "outbox_aggregate");
+        TestDatabase.empty(dataSource, "purchase_order", "outbox_event", "outbox_waiting", "outbox_aggregate");
     }
 
     record Row(
