@@ -63,13 +63,10 @@ public final class InnoDbDiagnostics implements Diagnostics {
 
     @Override
     public long estimatedRows(Sql sql, Names names, String table) throws SQLException {
-        String schema = names.schema() == null ? "DATABASE()" : "'" + names.schema() + "'";
+        String query = "SELECT table_rows FROM information_schema.tables" + InnoDbDialect.inSchema(names)
+                + " AND table_name = ?";
         return Sql.verbatim(sql.connection())
-                .first(
-                        row -> row.getLong(1),
-                        "SELECT table_rows FROM information_schema.tables WHERE table_schema = " + schema
-                                + " AND table_name = ?",
-                        names.value(table))
+                .first(row -> row.getLong(1), query, names.value(table))
                 .orElse(0L);
     }
 

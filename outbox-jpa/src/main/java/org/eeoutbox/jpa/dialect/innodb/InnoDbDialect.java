@@ -124,11 +124,16 @@ public abstract class InnoDbDialect implements Dialect {
 
     @Override
     public boolean exists(Connection connection, Names names, String relation) throws SQLException {
-        String in = " WHERE table_schema = " + (names.schema() == null ? "DATABASE()" : "'" + names.schema() + "'");
+        String in = inSchema(names);
         Sql sql = Sql.verbatim(connection);
         String name = names.value(relation);
         return sql.exists("SELECT 1 FROM information_schema.tables" + in + " AND table_name = ?", name)
                 || sql.exists("SELECT 1 FROM information_schema.statistics" + in + " AND index_name = ?", name);
+    }
+
+    /** Restricts a query of information_schema to the outbox's schema. */
+    static String inSchema(Names names) {
+        return " WHERE table_schema = " + (names.schema() == null ? "DATABASE()" : "'" + names.schema() + "'");
     }
 
     @Override
