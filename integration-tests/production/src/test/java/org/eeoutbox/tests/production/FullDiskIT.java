@@ -107,12 +107,7 @@ class FullDiskIT {
     /** One attempt, so that a failure which is wrongly counted against an event ends in the quarantine. */
     private void deploy(Postgres postgres, String channel) throws Exception {
         shop = Shop.create(postgres, "shop");
-        server = own(PayaraMicro.builder()
-                .quickStart()
-                .directory(directory.resolve("payara"))
-                .library(postgres.product().driverJar())
-                .autodeploy()
-                .start());
+        server = own(ShopWar.payara(directory).start());
         String config =
                 channel + "outbox.schema=create\noutbox.attempts.max=1\noutbox.consumer.orders.on-failure=quarantine\n";
         server.deploy(

@@ -36,12 +36,7 @@ class KafkaFailureCausesIT {
         try (Postgres postgres = Postgres.builder().fsync(false).start();
                 SecuredKafka secured = new SecuredKafka(directory);
                 KafkaBroker follower = secured.broker.startSecondNode();
-                PayaraMicro payara = PayaraMicro.builder()
-                        .quickStart()
-                        .directory(directory.resolve("payara"))
-                        .library(postgres.product().driverJar())
-                        .autodeploy()
-                        .start()) {
+                PayaraMicro payara = ShopWar.payara(directory).start()) {
             kafka = secured;
             server = payara;
             shop = Shop.create(postgres, "shop");

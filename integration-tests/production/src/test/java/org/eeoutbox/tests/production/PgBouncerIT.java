@@ -58,12 +58,7 @@ class PgBouncerIT {
     @Test
     void captureTwoRelaysTheInboxAndOutboxctl() throws Exception {
         assertThat(outboxctl("schema", "migrate")).contains("Applied version 4");
-        try (PayaraMicro server = PayaraMicro.builder()
-                .quickStart()
-                .directory(directory.resolve("payara"))
-                .library(postgres.product().driverJar())
-                .autodeploy()
-                .start()) {
+        try (PayaraMicro server = ShopWar.payara(directory).start()) {
             List<Callable<Integer>> requests = new ArrayList<>();
             for (String node : List.of("one", "two")) {
                 String url = pooler.jdbcUrl() + "&ApplicationName=" + node;

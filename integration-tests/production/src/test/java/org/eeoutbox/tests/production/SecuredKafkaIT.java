@@ -56,12 +56,8 @@ class SecuredKafkaIT {
         kafka.createWithAcls(name);
         String outgoing = kafka.settings(login, name);
         String incoming = outgoing.replace(".outgoing.", ".incoming.").replace("outbox-kafka", "smallrye-kafka");
-        PayaraMicroBuilder builder = PayaraMicro.builder()
-                .quickStart()
-                .directory(home)
-                .library(postgres.product().driverJar())
-                .systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"))
-                .autodeploy();
+        PayaraMicroBuilder builder =
+                ShopWar.payara(home).systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(builder::environment);
         try (PayaraMicro server = builder.start()) {
             Path first = new ShopWar("first", shop.jdbcUrl(), outgoing, List.of(Orders.class)).forPayara(home);

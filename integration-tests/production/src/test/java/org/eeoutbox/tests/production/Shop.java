@@ -13,14 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.Postgres;
 
@@ -87,21 +85,14 @@ CREATE TABLE effect (id bigserial, order_id int, version int, node text DEFAULT 
     }
 
     List<String> column(String query) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (Connection connection = connect();
-                Statement sql = connection.createStatement();
-                ResultSet rows = sql.executeQuery(query)) {
-            while (rows.next()) {
-                values.add(rows.getString(1));
-            }
+        try (Connection connection = connect()) {
+            return Sql.verbatim(connection).strings(query);
         }
-        return values;
     }
 
     void execute(String statements) throws SQLException {
-        try (Connection connection = connect();
-                Statement sql = connection.createStatement()) {
-            sql.execute(statements);
+        try (Connection connection = connect()) {
+            Sql.verbatim(connection).execute(statements);
         }
     }
 

@@ -5,6 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.production.app.Api;
 import org.eeoutbox.tests.production.app.Login;
@@ -14,6 +17,15 @@ import org.eeoutbox.tests.production.app.OrderChanged;
 record ShopWar(String name, String jdbcUrl, String config, List<Class<?>> classes) {
 
     private static final Path LIBRARIES = Path.of("target/libraries.war");
+
+    /** A Payara Micro that has the driver, and takes these WARs while it runs. */
+    static PayaraMicroBuilder payara(Path directory) {
+        return PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve("payara"))
+                .library(DatabaseProduct.POSTGRESQL.driverJar())
+                .autodeploy();
+    }
 
     Path forPayara(Path directory) throws IOException {
         boolean console = classes.contains(Login.class);
