@@ -1,6 +1,6 @@
 package org.eeoutbox.spi;
 
-import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.internal.host.HostLoaders;
 
 /** Where an extension finds what the application brings: its configuration, its descriptors, its classes. */
 public final class ApplicationLoader {

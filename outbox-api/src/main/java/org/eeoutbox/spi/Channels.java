@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 
 /** The one rule by which events find their channel. */
 public final class Channels {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.ConfigReader;
-import org.eeoutbox.internal.Spelling;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Spelling;
 
 /** The configuration keys of all modules of the outbox, so that a misspelt one can be told from a right one. */
 public final class KnownKeys {

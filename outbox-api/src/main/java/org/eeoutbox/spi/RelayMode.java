@@ -2,7 +2,7 @@ package org.eeoutbox.spi;
 
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 
 /** Who publishes the events that this application stores. */
 public enum RelayMode {

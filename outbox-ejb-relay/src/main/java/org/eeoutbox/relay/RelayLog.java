@@ -1,7 +1,7 @@
 package org.eeoutbox.relay;
 
 import java.lang.System.Logger.Level;
-import org.eeoutbox.internal.LogMessage;
+import org.eeoutbox.internal.log.LogMessage;
 
 /**
  * Every message that the relay logs, with the id by which an operator finds it in the documentation. The relay has the

@@ -10,8 +10,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import org.eeoutbox.internal.KafkaBatchSize;
-import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.internal.kafka.KafkaBatchSize;
+import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.spi.broker.BrokerBinding;
 
 @AnalyzeClasses(packages = "org.eeoutbox.relay", importOptions = ImportOption.DoNotIncludeTests.class)

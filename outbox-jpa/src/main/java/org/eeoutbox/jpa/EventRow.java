@@ -5,7 +5,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.spi.ShardId;
 
 /**

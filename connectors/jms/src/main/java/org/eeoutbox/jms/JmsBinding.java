@@ -1,7 +1,7 @@
 package org.eeoutbox.jms;
 
 import java.util.Map;
-import org.eeoutbox.internal.AggregateGate;
+import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;

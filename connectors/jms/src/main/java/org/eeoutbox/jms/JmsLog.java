@@ -1,7 +1,7 @@
 package org.eeoutbox.jms;
 
 import java.lang.System.Logger.Level;
-import org.eeoutbox.internal.LogMessage;
+import org.eeoutbox.internal.log.LogMessage;
 
 /** The connector's log messages. Failed sends are logged by the relay. */
 enum JmsLog implements LogMessage {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import javax.naming.Context;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.AggregateGate;
-import org.eeoutbox.internal.AttributeReader;
+import org.eeoutbox.internal.connector.AggregateGate;
+import org.eeoutbox.internal.connector.AttributeReader;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.HeaderValues;
+import org.eeoutbox.internal.connector.HeaderValues;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a JMS message that other threads can read. The inbox unwraps it as {@link EventMetadata}. */

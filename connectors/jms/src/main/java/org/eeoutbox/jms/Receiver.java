@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Message;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;

@@ -2,7 +2,7 @@ package org.eeoutbox.jms;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.eeoutbox.internal.AggregateGate;
+import org.eeoutbox.internal.connector.AggregateGate;
 import org.jspecify.annotations.Nullable;
 
 /**

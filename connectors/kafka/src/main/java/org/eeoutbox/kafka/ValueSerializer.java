@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MappedEvent;

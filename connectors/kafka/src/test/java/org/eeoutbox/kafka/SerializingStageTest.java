@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.SerializationException;
-import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.broker.SendBatch;
 import org.junit.jupiter.api.Test;

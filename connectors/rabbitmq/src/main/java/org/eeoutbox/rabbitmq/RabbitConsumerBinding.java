@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.AggregateGate;
+import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.spi.broker.ConsumerBinding;
 
 /** Gives each group of typed consumers a queue of its own, as a consumer group has its own offsets on Kafka. */

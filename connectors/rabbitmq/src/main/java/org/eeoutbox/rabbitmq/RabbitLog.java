@@ -1,7 +1,7 @@
 package org.eeoutbox.rabbitmq;
 
 import java.lang.System.Logger.Level;
-import org.eeoutbox.internal.LogMessage;
+import org.eeoutbox.internal.log.LogMessage;
 
 /** The connector's log messages. The relay logs failed sends. */
 enum RabbitLog implements LogMessage {

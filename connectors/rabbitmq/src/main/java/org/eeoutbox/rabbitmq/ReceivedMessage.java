@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.HeaderValues;
+import org.eeoutbox.internal.connector.HeaderValues;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery. The inbox unwraps it as {@link EventMetadata}, since the specification's message has no headers. */

@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.eeoutbox.internal.Causes;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** Finds the broker's reply in the client's exceptions, whose outermost one often has no message. */

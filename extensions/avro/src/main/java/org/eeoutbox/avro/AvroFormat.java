@@ -14,7 +14,7 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificDatumWriter;
 import org.apache.avro.specific.SpecificRecordBase;
-import org.eeoutbox.internal.FormatMismatchException;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.spi.PayloadFormat;
 import org.jspecify.annotations.Nullable;
 

@@ -18,7 +18,7 @@ import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DatumReader;
 import org.apache.avro.io.DatumWriter;
 import org.apache.avro.io.DecoderFactory;
-import org.eeoutbox.internal.FormatMismatchException;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 
 /**
  * Writes and reads Avro object containers that hold one record. Avro's own reader would parse the schema of every event again,

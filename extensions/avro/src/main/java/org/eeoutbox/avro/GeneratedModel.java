@@ -8,7 +8,7 @@ import org.apache.avro.io.DatumReader;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificDatumReader;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.FormatMismatchException;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /**

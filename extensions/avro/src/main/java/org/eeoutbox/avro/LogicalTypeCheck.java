@@ -6,7 +6,7 @@ import java.util.Set;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
-import org.eeoutbox.internal.FormatMismatchException;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 
 /**
  * Rejects a writer's schema whose numbers have another scale or unit than the reader's. Avro's Java library applies the reader's

@@ -1,6 +1,6 @@
 package org.eeoutbox.hibernate;
 
-import org.eeoutbox.internal.GenerationSettings;
+import org.eeoutbox.internal.persistence.GenerationSettings;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.Namespace;
 import org.hibernate.boot.spi.BootstrapContext;

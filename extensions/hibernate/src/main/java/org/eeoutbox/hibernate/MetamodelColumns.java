@@ -2,7 +2,7 @@ package org.eeoutbox.hibernate;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.eeoutbox.internal.HibernateColumns;
+import org.eeoutbox.internal.persistence.HibernateColumns;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.metamodel.mapping.SelectableMapping;

@@ -21,8 +21,8 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eeoutbox.internal.LostStateException;
-import org.eeoutbox.internal.RoundTrip;
+import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.RoundTrip;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.eeoutbox.internal.ValueMismatchException;
+import org.eeoutbox.internal.payload.ValueMismatchException;
 
 /** Finds the property whose value Jackson could not read. */
 final class Mismatches {

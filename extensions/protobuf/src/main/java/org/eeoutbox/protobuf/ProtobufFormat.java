@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.FormatMismatchException;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.spi.PayloadFormat;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.internal.config.Quantities;
 
 /** The configuration of one outgoing channel, as its connector sees it. Implemented by the relay; thread-safe. */
 public interface ChannelAttributes {

@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.internal.payload.SharedPayload;
 
 /**
  * Lists the CloudEvents 1.0 attributes of events, by bare name ({@code id}, not {@code ce_id}). Immutable.

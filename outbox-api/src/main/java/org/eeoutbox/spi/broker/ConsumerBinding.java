@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.internal.config.Quantities;
 
 /**
  * Configures a connector's incoming channels for typed consumers. Optional: without a binding, the application

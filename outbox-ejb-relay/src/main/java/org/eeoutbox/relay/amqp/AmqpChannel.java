@@ -15,7 +15,7 @@ import org.apache.qpid.proton.amqp.messaging.Data;
 import org.apache.qpid.proton.message.Message;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.ChannelAttributes;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.jspecify.annotations.NullMarked;

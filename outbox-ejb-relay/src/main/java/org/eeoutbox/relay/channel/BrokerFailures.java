@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.internal.Causes;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorLiteral;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.spi.broker.ConnectorControl;
 import org.jspecify.annotations.NullMarked;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BrokerBinding;

@@ -3,7 +3,7 @@ package org.eeoutbox.relay.channel;
 import java.time.Duration;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.ChannelProperties;
+import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BoundChannel;
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.ConfigReader;
-import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
 

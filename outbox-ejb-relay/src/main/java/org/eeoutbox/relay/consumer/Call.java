@@ -1,7 +1,7 @@
 package org.eeoutbox.relay.consumer;
 
-import org.eeoutbox.internal.CallOutcome;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.Envelope;
 
 /**
  * One call of a consumer method.

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.BrokerRecord;
-import org.eeoutbox.internal.Envelope;
-import org.eeoutbox.internal.RegistryClient;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.kafka.RegistryClient;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxTransactionRequiredException;
-import org.eeoutbox.internal.CallOutcome;
-import org.eeoutbox.internal.ConsumerSupport;
-import org.eeoutbox.internal.CurrentDelivery;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer method that is ready to be called, through its bean's interceptors. Thread-safe. */

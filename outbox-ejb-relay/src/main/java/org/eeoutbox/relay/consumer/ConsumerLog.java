@@ -2,8 +2,8 @@ package org.eeoutbox.relay.consumer;
 
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
-import org.eeoutbox.internal.Log;
-import org.eeoutbox.internal.LogMessage;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.LogMessage;
 import org.jspecify.annotations.Nullable;
 
 /** The log messages of typed consumers and local delivery. */

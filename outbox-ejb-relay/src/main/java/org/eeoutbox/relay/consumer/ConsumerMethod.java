@@ -18,7 +18,7 @@ import org.eeoutbox.EventId;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.internal.ConsumerSignature;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.jspecify.annotations.Nullable;
 
 /** An {@code @Incoming} method of a bean class, and what its signature says. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 
 /**
  * The keys {@code outbox.consumer.<channel>.*} of one channel, read and checked once.

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
-import org.eeoutbox.internal.CallOutcome;
+import org.eeoutbox.internal.consumer.CallOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** What a consumer gets that takes a {@code Message}. A nack fails the delivery; success needs an ack only with {@code MANUAL}. */

@@ -19,10 +19,10 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.CallOutcome;
-import org.eeoutbox.internal.ConsumerSupport;
-import org.eeoutbox.internal.Envelope;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.jspecify.annotations.Nullable;
 

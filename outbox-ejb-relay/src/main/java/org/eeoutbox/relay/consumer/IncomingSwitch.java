@@ -5,8 +5,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
-import org.eeoutbox.internal.ConsumerSignature;
-import org.eeoutbox.internal.Dispatched;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.consumer.Dispatched;
 
 /**
  * Stands in for a method's {@code @Incoming}, and turns into {@link Dispatched} once the outbox takes the method over.

@@ -3,7 +3,7 @@ package org.eeoutbox.relay.consumer;
 import java.util.List;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.internal.CallOutcome;
+import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadProtector;
 
@@ -29,6 +29,6 @@ record Redaction(List<PayloadProtector> protectors) {
                                 || thrower.startsWith("org.eeoutbox.relay.delivery.")
                                 || thrower.startsWith("org.eeoutbox.jpa.inbox.")
                                 || thrower.equals(CallOutcome.class.getName())
-                                || failure.getClass().getPackageName().equals("org.eeoutbox.internal")));
+                                || failure.getClass().getName().startsWith("org.eeoutbox.internal.")));
     }
 }

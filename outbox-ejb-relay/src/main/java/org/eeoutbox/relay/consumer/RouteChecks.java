@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.KnownKeys;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.AggregateGate;
-import org.eeoutbox.internal.BrokerRecord;
+import org.eeoutbox.internal.connector.AggregateGate;
+import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.spi.Utf8;
 
 /** Finds the aggregate of a received event, also of another producer. */

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;

@@ -16,9 +16,9 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.internal.BrokerRecord;
-import org.eeoutbox.internal.Envelope;
-import org.eeoutbox.internal.Sequences;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 import org.eeoutbox.spi.Utf8;
 

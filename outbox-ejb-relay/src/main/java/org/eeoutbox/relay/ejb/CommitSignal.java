@@ -2,7 +2,7 @@ package org.eeoutbox.relay.ejb;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import org.eeoutbox.internal.CommittedEvents;
+import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Relay;

@@ -8,7 +8,7 @@ import jakarta.enterprise.inject.spi.ProcessSessionBean;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;

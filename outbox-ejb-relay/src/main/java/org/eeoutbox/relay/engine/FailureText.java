@@ -1,7 +1,7 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.Objects;
-import org.eeoutbox.internal.Causes;
+import org.eeoutbox.internal.log.Causes;
 import org.jspecify.annotations.NullMarked;
 
 /** Describes a failure for operators. The outermost exception often says only that a commit or a handshake failed. */

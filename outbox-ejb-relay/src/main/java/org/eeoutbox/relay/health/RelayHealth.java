@@ -3,7 +3,7 @@ package org.eeoutbox.relay.health;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.eeoutbox.internal.SlowCall;
+import org.eeoutbox.internal.relay.SlowCall;
 
 /** The health of this application's relay, whether it runs or not. Safe for use by several threads. */
 public final class RelayHealth {

@@ -7,7 +7,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;

@@ -3,7 +3,7 @@ package org.eeoutbox.relay.kafka;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
-import org.eeoutbox.internal.KafkaBatchSize;
+import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.ConnectorControl;
 import org.jspecify.annotations.Nullable;

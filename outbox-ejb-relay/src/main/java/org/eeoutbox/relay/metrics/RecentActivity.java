@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.jspecify.annotations.NullMarked;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.Envelope;
-import org.eeoutbox.internal.LostStateException;
-import org.eeoutbox.internal.PayloadFormats;
-import org.eeoutbox.internal.ValueMismatchException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.junit.jupiter.api.Test;
 
 class PayloadDecoderTest {

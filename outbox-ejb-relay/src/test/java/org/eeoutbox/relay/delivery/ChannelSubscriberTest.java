@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.junit.jupiter.api.Test;
 
 class ParkedCopyTest {

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.Envelope;
-import org.eeoutbox.internal.SlowCall;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.RelayStatus;
+import org.eeoutbox.internal.relay.RelayStatus;
 import org.junit.jupiter.api.Test;
 
 class RecentActivityTest {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;

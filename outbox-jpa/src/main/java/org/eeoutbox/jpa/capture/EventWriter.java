@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.SharedPayload;
+import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.CallerSql;

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.SqlContext;

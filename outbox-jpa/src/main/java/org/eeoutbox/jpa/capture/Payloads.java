@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.PayloadFormat;

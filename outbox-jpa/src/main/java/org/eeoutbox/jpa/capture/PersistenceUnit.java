@@ -12,7 +12,7 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.GenerationSettings;
+import org.eeoutbox.internal.persistence.GenerationSettings;
 import org.eeoutbox.jpa.wiring.ModuleExtension;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;

@@ -9,7 +9,7 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxTransactionRequiredException;
-import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.Rejections;
 import org.eeoutbox.spi.Rejections.Reason;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

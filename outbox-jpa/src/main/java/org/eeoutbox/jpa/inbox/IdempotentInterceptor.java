@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.internal.CallOutcome;
-import org.eeoutbox.internal.CurrentDelivery;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.spi.InboxCounts.Kind;
 

@@ -21,7 +21,7 @@ import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.internal.ConsumerSignature;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 
 /** A method with {@link Idempotent}, checked: where its event's id comes from, and what it may return. Immutable. */
 final class IdempotentMethod {

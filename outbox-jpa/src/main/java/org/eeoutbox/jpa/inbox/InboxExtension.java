@@ -27,7 +27,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.Dispatched;
+import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.spi.ApplicationLoader;
 
 /** Finds the consumers of an application and checks their methods. What is wrong fails the deployment. */

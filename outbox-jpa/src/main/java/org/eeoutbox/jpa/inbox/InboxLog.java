@@ -3,8 +3,8 @@ package org.eeoutbox.jpa.inbox;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.function.LongSupplier;
-import org.eeoutbox.internal.Log;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.LogLimiter;
 
 /**
  * Logs what is wrong with deliveries: of each consumer and kind one message a minute, with the number of those that it

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventId;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.spi.EventClasses;
 
 /**

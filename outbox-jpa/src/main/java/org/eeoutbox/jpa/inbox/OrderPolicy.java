@@ -2,7 +2,7 @@ package org.eeoutbox.jpa.inbox;
 
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 
 /** What happens to an event that comes out of its aggregate's order. */
 enum OrderPolicy {

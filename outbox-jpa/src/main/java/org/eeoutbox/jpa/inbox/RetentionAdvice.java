@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.ConfigReader;
+import org.eeoutbox.internal.config.ConfigReader;
 
 /** Whether the inbox remembers events for as long as they may come again. */
 final class RetentionAdvice {

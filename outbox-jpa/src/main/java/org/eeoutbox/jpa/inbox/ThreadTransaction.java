@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
-import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

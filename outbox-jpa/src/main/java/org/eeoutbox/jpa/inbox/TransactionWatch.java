@@ -7,9 +7,9 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
 import java.util.concurrent.CompletionStage;
-import org.eeoutbox.internal.CallOutcome;
-import org.eeoutbox.internal.CurrentDelivery;
-import org.eeoutbox.internal.TransactionWatched;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.TransactionWatched;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

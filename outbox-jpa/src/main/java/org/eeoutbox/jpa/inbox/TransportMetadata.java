@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.BrokerRecord;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.jdbc;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
-import org.eeoutbox.internal.Causes;
+import org.eeoutbox.internal.log.Causes;
 
 /** Interprets database errors by their SQLState. */
 public final class SqlErrors {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.ParkingChannel;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;

@@ -1,6 +1,6 @@
 package org.eeoutbox.jpa.operations;
 
-import static org.eeoutbox.internal.ParkingChannel.ORIGINAL_ID;
+import static org.eeoutbox.internal.consumer.ParkingChannel.ORIGINAL_ID;
 
 import java.sql.SQLException;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.ParkingChannel;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;

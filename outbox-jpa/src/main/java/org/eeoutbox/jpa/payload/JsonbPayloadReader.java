@@ -14,9 +14,9 @@ import jakarta.json.stream.JsonParser;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eeoutbox.internal.LostStateException;
-import org.eeoutbox.internal.RoundTrip;
-import org.eeoutbox.internal.ValueMismatchException;
+import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.RoundTrip;
+import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads payloads by JSON-B, and fails rather than return an object that lacks published state. Thread-safe. */

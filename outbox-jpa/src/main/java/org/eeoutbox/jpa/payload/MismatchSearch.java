@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.ValueMismatchException;
+import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /** After JSON-B has failed, reads a payload value by value to find the property that is to blame. */

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.log.Log;
 
 /** Finds the classes that an event consists of, and reports what JSON-B would get wrong about them. Thread-safe. */
 public final class PayloadInspector {

@@ -1,7 +1,7 @@
 package org.eeoutbox.jpa.provider;
 
 import jakarta.persistence.EntityManager;
-import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.store.Schema;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.ParkingChannel;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.retention.RetentionRule.Kind;
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package org.eeoutbox.jpa.schema;
 
 import static java.util.Objects.requireNonNull;
-import static org.eeoutbox.internal.Sequences.LOWEST_FLOOR;
-import static org.eeoutbox.internal.Sequences.SECOND;
+import static org.eeoutbox.internal.consumer.Sequences.LOWEST_FLOOR;
+import static org.eeoutbox.internal.consumer.Sequences.SECOND;
 
 import java.sql.SQLException;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.HeaderProvider;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.HostLoaders;
+import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
-import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadFormat;
 import org.junit.jupiter.api.Test;

@@ -26,7 +26,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.junit.jupiter.api.Test;
 
 /** The same event in what each connector hands over. */

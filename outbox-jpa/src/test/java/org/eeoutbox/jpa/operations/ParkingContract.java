@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.Parking;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.operations.AggregateKey;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.PayloadFormats;
+import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.spi.AesGcmProtector;

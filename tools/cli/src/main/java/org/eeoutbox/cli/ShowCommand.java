@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.internal.BinaryPayloads;
+import org.eeoutbox.internal.payload.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.OutboxOperations;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.Quantities;
+import org.eeoutbox.internal.config.Quantities;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.TypeConversionException;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eeoutbox.internal.ParkingChannel;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;

@@ -3,7 +3,7 @@ package org.eeoutbox.console;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.eeoutbox.internal.BinaryPayloads;
+import org.eeoutbox.internal.payload.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.spi.AesGcmProtector;
 

@@ -6,8 +6,8 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.OutboxRoleRequiredException;
-import org.eeoutbox.internal.Log;
-import org.eeoutbox.internal.LogLimiter;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.LogLimiter;
 
 /** A failed request, with a message for the caller. */
 final class HttpError extends RuntimeException {

@@ -16,8 +16,8 @@ import org.apache.catalina.LifecycleException;
 import org.apache.catalina.authenticator.BasicAuthenticator;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.LoginConfig;
-import org.eeoutbox.internal.RelayStatus;
-import org.eeoutbox.internal.SlowCall;
+import org.eeoutbox.internal.relay.RelayStatus;
+import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.spi.InboxCounts;
 import org.junit.jupiter.api.BeforeEach;
 

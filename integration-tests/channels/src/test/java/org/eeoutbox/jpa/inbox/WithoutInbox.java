@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
-import org.eeoutbox.internal.ConsumerSupport;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 
 /** Lets typed consumers run without a database: it reads messages as the inbox does, and does nothing else. */

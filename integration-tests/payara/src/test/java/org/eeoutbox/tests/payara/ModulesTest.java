@@ -13,7 +13,7 @@ import com.tngtech.archunit.lang.ArchRule;
 class ModulesTest {
 
     private static final String[] API = {
-        "org.eeoutbox", "org.eeoutbox.spi..", "org.eeoutbox.operations", "org.eeoutbox.internal"
+        "org.eeoutbox", "org.eeoutbox.spi..", "org.eeoutbox.operations", "org.eeoutbox.internal.."
     };
     private static final String JPA = "org.eeoutbox.jpa..";
     private static final String RELAY = "org.eeoutbox.relay..";
@@ -27,7 +27,7 @@ class ModulesTest {
             .resideInAnyPackage(
                     "org.eeoutbox",
                     "org.eeoutbox.spi..",
-                    "org.eeoutbox.internal",
+                    "org.eeoutbox.internal..",
                     "org.jspecify.annotations",
                     "org.eeoutbox.operations",
                     "java..",

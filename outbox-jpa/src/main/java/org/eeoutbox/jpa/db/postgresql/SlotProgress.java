@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.Log;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.spi.FailureClassifier;

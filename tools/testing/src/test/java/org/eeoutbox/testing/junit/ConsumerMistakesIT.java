@@ -20,7 +20,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.LocalChannel;

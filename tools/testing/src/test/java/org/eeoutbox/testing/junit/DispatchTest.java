@@ -24,7 +24,7 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.Envelope;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.junit.jupiter.api.BeforeEach;

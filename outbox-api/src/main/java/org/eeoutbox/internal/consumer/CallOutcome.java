@@ -1,0 +1,145 @@
+package org.eeoutbox.internal.consumer;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.OutboxTransactionRequiredException;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether one call of a consumer has succeeded. Returning is not enough: the call must not have been nacked or
+ * timed out, and its transaction, if it had one, must have committed. Thread-safe.
+ */
+@NullMarked
+public final class CallOutcome {
+
+    private final Method method;
+    private @Nullable Throwable failure;
+    private @Nullable Throwable inboxFailure;
+    private @Nullable AtomicBoolean committed;
+    private boolean ended;
+
+    /**
+     * Begins a call.
+     *
+     * @param method the consumer
+     */
+    public CallOutcome(Method method) {
+        this.method = method;
+    }
+
+    /**
+     * Fails the call whatever it does next, as a nack or a timeout does. The first reason is kept.
+     *
+     * @param reason why; a consumer may nack with {@code null}
+     * @return {@code false} if it is too late, because the call has ended
+     */
+    public synchronized boolean fail(@Nullable Throwable reason) {
+        if (failure == null && !ended) {
+            failure = reason == null ? new OutboxMessageException(name() + " has nacked its message.") : reason;
+        }
+        return !ended;
+    }
+
+    /**
+     * Tells whether the call's transaction has to roll back.
+     *
+     * @return the reason given to {@link #fail}, if any
+     */
+    public synchronized Optional<Throwable> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /**
+     * Notes that the method is about to run in a transaction. If an interceptor retries it, the last one counts.
+     *
+     * @return to be run if that transaction commits
+     */
+    public synchronized Runnable enterTransaction() {
+        AtomicBoolean current = new AtomicBoolean();
+        committed = current;
+        return () -> current.set(true);
+    }
+
+    /**
+     * Notes the inbox's result, which an interceptor further out might swallow. The last one counts.
+     *
+     * @param thrown {@code null} if the event was processed or is a duplicate
+     */
+    public synchronized void leaveInbox(@Nullable Throwable thrown) {
+        inboxFailure = thrown;
+    }
+
+    /**
+     * Checks what an {@code @Idempotent} method has returned, before its transaction commits.
+     *
+     * @param result the return value
+     * @throws Exception if the transaction must not commit
+     */
+    public void requireCommittable(@Nullable Object result) throws Exception {
+        raise(failure().orElse(null));
+        if (result instanceof CompletionStage<?> stage
+                && !stage.toCompletableFuture().isDone()) {
+            throw new OutboxConfigurationException("The @Idempotent method " + method
+                    + " has returned before its work was done, which its transaction does not wait for. Do the"
+                    + " work on the thread that calls it.");
+        }
+        await(result);
+    }
+
+    /**
+     * Ends the call after the outermost interceptor has returned. Waits for a returned stage.
+     *
+     * @param result the return value
+     * @param hasFallback whether the method declares what to do instead of a failed call
+     * @throws Exception unless the call has succeeded
+     */
+    public void end(@Nullable Object result, boolean hasFallback) throws Exception {
+        raise(failure().orElse(null));
+        await(result);
+        synchronized (this) {
+            ended = true;
+            raise(failure);
+            raise(hasFallback ? null : inboxFailure);
+            if (committed != null && !committed.get()) {
+                throw new OutboxTransactionRequiredException(name() + " has returned, but its transaction did not"
+                        + " commit: it was marked for rollback or timed out. The event is delivered again. Let"
+                        + " exceptions propagate, or do what may fail in a transaction of its own.");
+            }
+        }
+    }
+
+    private static void await(@Nullable Object result) throws Exception {
+        if (result instanceof CompletionStage<?> stage) {
+            try {
+                stage.toCompletableFuture().get();
+            } catch (ExecutionException e) {
+                raise(e.getCause() == null ? e : e.getCause());
+            }
+        }
+    }
+
+    /**
+     * Throws a failure of any class.
+     *
+     * @param thrown nothing happens if it is {@code null}
+     * @throws Exception the failure
+     */
+    public static void raise(@Nullable Throwable thrown) throws Exception {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+        if (thrown != null) {
+            throw thrown instanceof Exception exception ? exception : new ExecutionException(thrown);
+        }
+    }
+
+    private String name() {
+        return "The consumer " + method.getDeclaringClass().getName() + "." + method.getName();
+    }
+}

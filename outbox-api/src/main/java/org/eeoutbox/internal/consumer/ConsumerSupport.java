@@ -1,0 +1,75 @@
+package org.eeoutbox.internal.consumer;
+
+import java.lang.reflect.Type;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessage;
+import org.jspecify.annotations.NullMarked;
+
+/** What the relay's dispatcher needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
+@NullMarked
+public interface ConsumerSupport {
+
+    /**
+     * Reads a message of any connector.
+     *
+     * @param message a Reactive Messaging {@code Message}
+     * @return its event; as it was received if {@link #unwrap} will fail
+     */
+    Envelope read(Object message);
+
+    /**
+     * Reads JSON by the rules with which capture writes it.
+     *
+     * @param payload JSON in UTF-8
+     * @param type what to create
+     * @return the object
+     */
+    Object fromJson(byte[] payload, Type type);
+
+    /**
+     * Advances a consumer's order check past an event that it does not take, which would otherwise look like a gap.
+     *
+     * @param event the event
+     * @param consumer the name in {@code @Idempotent}
+     */
+    void skip(EventMetadata event, String consumer);
+
+    /**
+     * Counts a failure that occurred before the consumer was called.
+     *
+     * @param consumer the name in {@code @Idempotent}
+     */
+    void failed(String consumer);
+
+    /**
+     * Rolls back a transaction that a consumer has left on this thread.
+     *
+     * @return whether there was one
+     */
+    boolean resetTransaction();
+
+    /**
+     * Unwraps a structured-mode CloudEvent that {@link #read} could not, perhaps after a repair.
+     *
+     * @param event any event
+     * @return the same one, unless it is a structured one without attributes
+     * @throws org.eeoutbox.OutboxMessageException if it is unreadable
+     */
+    Envelope unwrap(Envelope event);
+
+    /**
+     * Tells the application's own events from those of other deployments.
+     *
+     * @param channel the event's channel
+     * @param message its content
+     * @return whether this deployment has fired or appended such an event since it started
+     */
+    boolean hasFired(String channel, OutboxMessage message);
+
+    /**
+     * Probes the data source of the outbox's persistence unit. Blocks while its pool is exhausted.
+     *
+     * @return whether it supplies a working connection
+     */
+    boolean isDatabaseAvailable();
+}

@@ -1,0 +1,47 @@
+package org.eeoutbox.internal.consumer;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes a call from the dispatcher to the outbox's interceptors, past the method's signature.
+ *
+ * @param method the consumer
+ * @param metadata its event
+ * @param outcome collects how the call goes
+ */
+@NullMarked
+public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome outcome) {
+
+    private static final ThreadLocal<CurrentDelivery> CURRENT = new ThreadLocal<>();
+
+    /**
+     * Calls the consumer on this thread.
+     *
+     * @param invocation calls the method
+     * @return the method's result
+     * @throws Exception whatever the invocation throws
+     */
+    public @Nullable Object call(Callable<@Nullable Object> invocation) throws Exception {
+        CURRENT.set(this);
+        try {
+            return invocation.call();
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /**
+     * Finds the event that is being delivered.
+     *
+     * @param method an intercepted method
+     * @return empty unless the dispatcher is calling that very method on this thread
+     */
+    public static Optional<CurrentDelivery> of(Method method) {
+        return Optional.ofNullable(CURRENT.get()).filter(call -> call.method.equals(method));
+    }
+}

@@ -1,0 +1,62 @@
+package org.eeoutbox.internal.consumer;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eeoutbox.OutboxMessage;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The parts of a name that {@link Parking#channel} has built. Either may have been shortened.
+ *
+ * @param channel as {@code @Incoming} names it
+ * @param consumer whose events are parked there
+ */
+@NullMarked
+public record ParkingChannel(String channel, String consumer) {
+
+    /** The header with the id under which a parked event was received. */
+    public static final String ORIGINAL_ID = "ce.id";
+
+    private static final Pattern SHORTENED =
+            Pattern.compile("(?s)(.{" + (OutboxMessage.MAX_CHANNEL - 9) + "})(~\\p{XDigit}{8})");
+
+    /**
+     * Splits a channel's name.
+     *
+     * @param name of any channel
+     * @return empty if the channel does not hold a consumer's parked events
+     */
+    public static Optional<ParkingChannel> parse(String name) {
+        int separator = name.indexOf(Parking.SEPARATOR);
+        if (separator > 0) {
+            return Optional.of(new ParkingChannel(name.substring(0, separator), name.substring(separator + 1)));
+        }
+        Matcher shortened = SHORTENED.matcher(name);
+        return shortened.matches()
+                ? Optional.of(new ParkingChannel(shortened.group(1), shortened.group(2)))
+                : Optional.empty();
+    }
+
+    /**
+     * Finds out where the events were parked from.
+     *
+     * @param incoming a channel's whole name
+     * @return whether they were received on it
+     */
+    public boolean isOf(String incoming) {
+        return parse(Parking.channel(incoming, consumer))
+                .filter(other -> other.channel.equals(channel))
+                .isPresent();
+    }
+
+    /**
+     * Separates a parked event's own headers from the producer's.
+     *
+     * @param header a name
+     * @return whether it holds a CloudEvents attribute or a detail of the broker's record
+     */
+    public static boolean isMetadata(String header) {
+        return header.startsWith("ce.") || header.startsWith("outbox.");
+    }
+}

@@ -1,0 +1,24 @@
+package org.eeoutbox.internal.consumer;
+
+/** How sequences continue above a floor, which is a whole second counted in microseconds since 1970. */
+public final class Sequences {
+
+    /** Every floor is a multiple of this. */
+    public static final long SECOND = 1_000_000;
+
+    /** The lowest raised floor, out of reach of counters that started at 1. */
+    public static final long LOWEST_FLOOR = 1_000_000_000 * SECOND;
+
+    private Sequences() {}
+
+    /**
+     * The sequence before this one, or 0 for the first above a floor, so that consumers see no gap. An aggregate that
+     * counts on from a floor therefore misses one gap check in a million events.
+     *
+     * @param sequence 1 or more
+     * @return the previous sequence, or 0
+     */
+    public static long predecessor(long sequence) {
+        return sequence > LOWEST_FLOOR && sequence % SECOND == 1 ? 0 : sequence - 1;
+    }
+}

@@ -1,0 +1,47 @@
+package org.eeoutbox.internal.relay;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** What this node's relay knows and the tables do not. A thread-safe CDI bean, which checks no role. */
+@NullMarked
+public interface RelayStatus {
+
+    /**
+     * Reports on the channels that this node relays.
+     *
+     * @return by channel name; empty if the relay is off
+     */
+    Map<String, Channel> channels();
+
+    /**
+     * Lists this node's slow calls of consumers.
+     *
+     * @return the longest first
+     */
+    default List<SlowCall> slowCalls() {
+        return List.of();
+    }
+
+    /**
+     * One channel on this node.
+     *
+     * @param problem why it cannot publish, if so
+     * @param samples the last minutes, oldest first
+     */
+    record Channel(Optional<String> problem, List<Sample> samples) {}
+
+    /**
+     * The acks of a few seconds.
+     *
+     * @param at the end of the interval
+     * @param perSecond acked events per second
+     * @param lag the longest time from an event's occurrence to its ack, without replays and unordered events, which
+     *     may have been delayed on purpose
+     */
+    record Sample(Instant at, double perSecond, Duration lag) {}
+}

@@ -1,0 +1,125 @@
+package org.eeoutbox.relay.messaging;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigValue;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.eclipse.microprofile.config.spi.Converter;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.spi.KnownKeys;
+
+/** A configuration in which some channels have their effective attributes. Other keys are unchanged. Thread-safe. */
+public final class MessagingConfig implements Config {
+
+    private static final Pattern CHANNEL_PREFIX =
+            Pattern.compile("mp\\.messaging\\.(incoming|outgoing)\\.(\"[^\"]+\"|[^.]+)\\.");
+
+    private final Config base;
+    private final List<ChannelProperties> channels;
+    private final Set<String> names = new TreeSet<>();
+
+    /**
+     * Creates the view.
+     *
+     * @param base supplies all other keys, and the converters
+     * @param channels the channels to complete
+     */
+    public MessagingConfig(Config base, Collection<ChannelProperties> channels) {
+        this.base = base;
+        this.channels = List.copyOf(channels);
+        base.getPropertyNames().forEach(names::add);
+        Set<String> listed = new ConfigReader(base).keys();
+        names.removeIf(name -> isMisreadVariable(name, listed));
+        channels.forEach(channel -> names.addAll(channel.keys()));
+    }
+
+    /** Unlists the channels of these connectors; only before the view is shared. Their keys can still be read. */
+    MessagingConfig without(Set<String> connectors) {
+        if (!connectors.isEmpty()) {
+            names.removeIf(name -> {
+                Matcher channel = CHANNEL_PREFIX.matcher(name);
+                return channel.lookingAt()
+                        && getOptionalValue(channel.group() + ChannelProperties.CONNECTOR, String.class)
+                                .filter(connectors::contains)
+                                .isPresent();
+            });
+        }
+        return this;
+    }
+
+    /**
+     * SmallRye Config lists {@code ..._ORDER_EVENTS_TOPIC} as {@code ...order.events.topic}. Reactive Messaging would
+     * take that for a channel "order", and fail for its lack of a connector.
+     */
+    private boolean isMisreadVariable(String name, Set<String> listed) {
+        Matcher apparent = CHANNEL_PREFIX.matcher(name);
+        if (!apparent.lookingAt() || !listed.contains(KnownKeys.variable(name))) {
+            return false;
+        }
+        boolean exists = getOptionalValue(apparent.group() + ChannelProperties.CONNECTOR, String.class)
+                .isPresent();
+        return channels.stream()
+                .map(channel -> KnownKeys.variable(channel.prefix()))
+                .anyMatch(ours -> exists
+                        ? KnownKeys.variable(apparent.group()).equals(ours)
+                        : KnownKeys.variable(name).startsWith(ours));
+    }
+
+    private Optional<String> effective(String key) {
+        return channels.stream()
+                .filter(channel -> key.startsWith(channel.prefix()))
+                .findFirst()
+                .flatMap(channel -> channel.value(key.substring(channel.prefix().length())));
+    }
+
+    @Override
+    public <T> Optional<T> getOptionalValue(String key, Class<T> type) {
+        return effective(key)
+                .flatMap(value -> base.getConverter(type).map(converter -> converter.convert(value)))
+                .or(() -> base.getOptionalValue(key, type));
+    }
+
+    @Override
+    public <T> T getValue(String key, Class<T> type) {
+        return getOptionalValue(key, type).orElseGet(() -> base.getValue(key, type));
+    }
+
+    @Override
+    public ConfigValue getConfigValue(String key) {
+        return effective(key)
+                .<ConfigValue>map(value -> new Value(key, value, value, "outbox", 0))
+                .orElseGet(() -> base.getConfigValue(key));
+    }
+
+    @Override
+    public Iterable<String> getPropertyNames() {
+        return Collections.unmodifiableSet(names);
+    }
+
+    @Override
+    public Iterable<ConfigSource> getConfigSources() {
+        return base.getConfigSources();
+    }
+
+    @Override
+    public <T> Optional<Converter<T>> getConverter(Class<T> type) {
+        return base.getConverter(type);
+    }
+
+    @Override
+    public <T> T unwrap(Class<T> type) {
+        return type.isInstance(this) ? type.cast(this) : base.unwrap(type);
+    }
+
+    private record Value(
+            String getName, String getValue, String getRawValue, String getSourceName, int getSourceOrdinal)
+            implements ConfigValue {}
+}
