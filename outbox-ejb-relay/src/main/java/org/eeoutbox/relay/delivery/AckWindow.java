@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +11,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class AckWindow {
 
+    /** Sends an ack or a nack, and must not throw. */
+    @FunctionalInterface
+    interface Response {
+        /** Later responses wait until the result has completed normally. */
+        CompletableFuture<?> send();
+    }
+
     /** One message. */
     static final class Slot {
 
         private final long bytes;
-        private @Nullable Runnable response;
+        private @Nullable Response response;
 
         private Slot(long bytes) {
             this.bytes = bytes;
@@ -25,10 +33,13 @@ final class AckWindow {
 
     private final Queue<Slot> slots = new ArrayDeque<>();
     private final int maxMessages;
+    private final Runnable onLateRoom;
     private long bytes;
     private boolean releasing;
 
-    AckWindow(int maxMessages) {
+    /** The listener is run when room has been made outside {@link #finish}. */
+    AckWindow(int maxMessages, Runnable onLateRoom) {
+        this.onLateRoom = onLateRoom;
         this.maxMessages = maxMessages;
     }
 
@@ -43,8 +54,8 @@ final class AckWindow {
         return slot;
     }
 
-    /** The response must not throw. It runs without the lock, on this thread or one that finishes an earlier message. */
-    void finish(Slot slot, Runnable response) {
+    /** The response runs without the lock, on this thread or one that finishes an earlier message. */
+    void finish(Slot slot, Response response) {
         synchronized (this) {
             slot.response = response;
             if (releasing) {
@@ -52,17 +63,25 @@ final class AckWindow {
             }
             releasing = true;
         }
-        for (Runnable next = nextResponse(false); next != null; next = nextResponse(true)) {
-            next.run();
+        release(nextResponse(false));
+    }
+
+    private void release(@Nullable Response first) {
+        for (Response next = first; next != null; next = nextResponse(true)) {
+            CompletableFuture<?> sent = next.send();
+            if (!sent.isDone()) {
+                sent.thenRun(() -> release(nextResponse(true))).thenRun(onLateRoom);
+                return;
+            }
         }
     }
 
     /** A slot counts until its response has run, so that a window of one requests nothing before the ack. */
-    private synchronized @Nullable Runnable nextResponse(boolean firstIsDone) {
+    private synchronized @Nullable Response nextResponse(boolean firstIsDone) {
         if (firstIsDone) {
             bytes -= slots.remove().bytes;
         }
-        Runnable response = slots.isEmpty() ? null : slots.element().response;
+        Response response = slots.isEmpty() ? null : slots.element().response;
         releasing = response != null;
         return response;
     }

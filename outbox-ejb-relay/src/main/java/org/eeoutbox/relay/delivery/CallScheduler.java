@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -238,7 +239,10 @@ final class CallScheduler {
         if (run.abandoned) {
             return;
         }
-        if (next.finish() != null) {
+        CompletionStage<?> laneFree = next.laneFree();
+        if (laneFree != null) {
+            laneFree.thenRun(() -> locked(() -> lanes.finish(run.job)));
+        } else if (next.finish() != null) {
             lanes.finish(run.job);
         } else {
             lanes.delay(run.job, clock.getAsLong() + next.retryNanos());

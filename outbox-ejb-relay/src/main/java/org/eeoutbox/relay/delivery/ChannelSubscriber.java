@@ -1,15 +1,17 @@
 package org.eeoutbox.relay.delivery;
 
-import java.time.Duration;
-import java.util.Optional;
+import static java.util.Objects.requireNonNull;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
@@ -30,15 +32,12 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     private static final int MAX_UNACKED = 10_000;
 
-    /** Later events wait during a pause, so it is shorter than the relay's longest. */
-    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
-
     /** The consumers of the channel. */
-    record Consumers(
-            Function<Object, Envelope> reader, Function<Envelope, Delivery.Attempt> delivery, Runnable reportFailure) {}
+    record Consumers(Function<Object, Envelope> reader, Function<Envelope, Attempt> delivery, Runnable reportFailure) {}
 
     private final ConsumerSettings settings;
     private final RelayConfig.Retry retry;
+    private final RetryDelays delays;
     private final Consumers consumers;
     private final CallScheduler.Source source;
     private final AckWindow window;
@@ -51,14 +50,19 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     private volatile @Nullable Subscription subscription;
     private volatile boolean stopped;
 
+    /** A nack has stopped the connector, which delivers all unacked messages again after a restart. */
+    private volatile boolean halted;
+
     /** Without a concurrency or parking, the channel takes one event at a time, in the broker's order. */
     ChannelSubscriber(
             ConsumerSettings settings, RelayConfig.Retry retry, CallScheduler scheduler, Consumers consumers) {
         this.settings = settings;
         this.retry = retry;
+        this.delays = new RetryDelays(retry, settings.onFailure(), Math::random);
         this.consumers = consumers;
         this.source = scheduler.newSource();
-        this.window = new AckWindow(settings.concurrency().isPresent() || settings.parks() ? MAX_UNACKED : 1);
+        this.window = new AckWindow(
+                settings.concurrency().isPresent() || settings.parks() ? MAX_UNACKED : 1, this::requestMore);
         source.onCapacity(this::requestMore);
     }
 
@@ -96,6 +100,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             Subscription current = subscription;
             if (current != null
                     && !stopped
+                    && !halted
                     && window.hasRoom()
                     && source.capacity() > -settings.concurrency().orElse(1)
                     && !requested.getAndSet(true)) {
@@ -122,7 +127,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         private final Message<?> message;
         private final AckWindow.Slot slot;
         private @Nullable Envelope event;
-        private Delivery.@Nullable Attempt attempt;
+        private @Nullable Attempt attempt;
         private int failures;
 
         /** Only the failures that were the event's fault. */
@@ -148,36 +153,50 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
         @Override
         public Job.Next run(CallObserver watch) {
-            Optional<Failure> failure;
+            if (halted) {
+                return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
+            }
+            Attempt.Result result;
             try {
                 if (attempt == null) {
                     attempt = consumers
                             .delivery()
                             .apply(event == null ? consumers.reader().apply(message) : event);
                 }
-                failure = attempt.run(watch);
+                result = attempt.run(watch);
             } catch (RuntimeException | LinkageError e) {
                 consumers.reportFailure().run();
-                failure = Optional.of(new Failure(settings.channel(), e));
+                return failed(e);
             }
-            return failure.map(each -> failed(each.cause())).orElseGet(() -> finish(message::ack));
+            if (result instanceof Attempt.Waiting waiting) {
+                return Job.Next.retryAfter(waiting.nanos());
+            }
+            return result instanceof Attempt.Failed failed
+                    ? failed(failed.failure().cause())
+                    : ack();
+        }
+
+        @Override
+        public void timedOut(String consumer, Failure failure) {
+            requireNonNull(attempt).timedOut(consumer, failure);
         }
 
         private Job.Next failed(Throwable cause) {
+            boolean excused = Blame.isExcused(cause);
             failures++;
-            attempts += Blame.isExcused(cause) ? 0 : 1;
+            attempts += excused ? 0 : 1;
             String id = event == null ? "without id" : Call.idOf(event);
             String channel = settings.channel();
             boolean skip = settings.onFailure() == OnFailure.SKIP;
             if (stopped) {
-                return Job.Next.retryAfter(MAX_DELAY.toNanos());
+                return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
             } else if (attempts < retry.maxAttempts()) {
                 // A consumer's own failure has been logged with its stack trace, but not the store's.
-                ConsumerLog.RETRYING.limited(
-                        limiter, channel, Blame.isExcused(cause) ? cause : null, id, channel, cause);
+                ConsumerLog.RETRYING.limited(limiter, channel, excused ? cause : null, id, channel, cause);
             } else if (skip || settings.onFailure() == OnFailure.NACK) {
+                Job.Next next = skip ? skip() : nack(cause);
                 ConsumerLog.EXHAUSTED.log(cause, id, channel, attempts, skip ? "is skipped" : "is nacked");
-                return finish(() -> skip ? message.ack() : message.nack(cause));
+                return next;
             } else {
                 ConsumerLog.EXHAUSTED.limited(
                         limiter,
@@ -191,27 +210,58 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                                 : "blocks later ones while it is retried. Fix the cause, or set '"
                                         + settings.key("on-failure") + "'");
             }
-            return Job.Next.retryAfter(delayNanos(failures));
+            return Job.Next.retryAfter(excused ? delays.afterOutage(failures) : delays.afterAttempt(attempts));
         }
 
-        private Job.Next finish(Supplier<CompletionStage<Void>> response) {
-            return Job.Next.finish(() -> window.finish(slot, () -> respond(response)));
-        }
-    }
-
-    private long delayNanos(int failures) {
-        long longest = Math.min(retry.maxDelay().toNanos(), MAX_DELAY.toNanos());
-        return Math.min(longest, (long) Math.scalb((double) retry.minDelay().toNanos(), failures - 1));
-    }
-
-    /** Does not wait for the ack, which Open Liberty may complete only with a later offset commit. */
-    private void respond(Supplier<CompletionStage<Void>> response) {
-        CompletableFuture.completedStage(response).thenCompose(Supplier::get).whenComplete((done, failure) -> {
-            if (failure != null && !stopped) {
-                ConsumerLog.CONNECTOR_FAILED.limited(
-                        limiter, "response", failure, settings.channel(), "failed to ack or nack an event");
+        /** If the inbox cannot be told, the scheduler runs the job again. */
+        private Job.Next skip() {
+            if (attempt != null) {
+                attempt.skip();
             }
-        });
+            return ack();
+        }
+
+        /** Does not wait for the ack, which Open Liberty may complete only with a later offset commit. */
+        private Job.Next ack() {
+            return Job.Next.finish(() -> window.finish(slot, () -> {
+                respond(message::ack, ChannelSubscriber.this::logResponse);
+                return CompletableFuture.completedFuture(null);
+            }));
+        }
+
+        /**
+         * The aggregate's next event and all later acks wait for the nack, because it may stop the connector. Such a one
+         * fails the nack with its cause, and delivers the event again after a restart.
+         */
+        private Job.Next nack(Throwable cause) {
+            CompletableFuture<Void> passed = new CompletableFuture<>();
+            AckWindow.Response nack = () -> {
+                respond(() -> message.nack(cause), failure -> {
+                    if (failure != null && Causes.of(failure).anyMatch(cause::equals)) {
+                        halted = true;
+                        ended(cause);
+                    } else {
+                        logResponse(failure);
+                        passed.complete(null);
+                    }
+                });
+                return passed;
+            };
+            return Job.Next.finish(() -> window.finish(slot, nack), passed);
+        }
+    }
+
+    private static void respond(Supplier<CompletionStage<Void>> response, Consumer<@Nullable Throwable> completed) {
+        CompletableFuture.completedStage(response)
+                .thenCompose(Supplier::get)
+                .whenComplete((done, failure) -> completed.accept(failure));
+    }
+
+    private void logResponse(@Nullable Throwable failure) {
+        if (failure != null && !stopped) {
+            ConsumerLog.CONNECTOR_FAILED.limited(
+                    limiter, "response", failure, settings.channel(), "failed to ack or nack an event");
+        }
     }
 
     @Override
@@ -237,7 +287,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                         settings.channel(),
                         "has stopped delivering. Fix the cause and restart the application");
             }
-            return Job.Next.retryAfter(delayNanos(1));
+            return Job.Next.retryAfter(delays.afterOutage(1));
         });
     }
 }

@@ -28,12 +28,6 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
  */
 final class Delivery {
 
-    /** Delivers one event, and returns the first failure. */
-    @FunctionalInterface
-    interface Attempt {
-        Optional<Failure> run(CallObserver observer);
-    }
-
     private final String channel;
     private final Dispatcher dispatcher;
     private final Supplier<Parking> parking;
@@ -60,8 +54,12 @@ final class Delivery {
                             .ifPresentOrElse(failures::add, () -> finished.add(consumer));
                 }
             }
-            return failures.stream().findFirst();
+            return result(failures.stream().findFirst());
         };
+    }
+
+    static Attempt.Result result(Optional<Failure> failure) {
+        return failure.<Attempt.Result>map(Attempt.Failed::new).orElseGet(Attempt.Done::new);
     }
 
     /** Why a parked event has to stay for another version of its consumer, if it has to. */

@@ -75,7 +75,8 @@ public final class DeliveryEngine {
                         new LocalDestination(
                                 parked,
                                 scheduler,
-                                event -> watch -> delivery.to(consumer, ParkedCopy.restore(event), observed(watch)),
+                                event -> watch -> Delivery.result(
+                                        delivery.to(consumer, ParkedCopy.restore(event), observed(watch))),
                                 event -> delivery.whyUnknown(consumer, event)));
             }
         }
@@ -86,7 +87,7 @@ public final class DeliveryEngine {
         observers.add(observer);
     }
 
-    private Delivery.Attempt withObservers(Delivery.Attempt attempt) {
+    private Attempt withObservers(Attempt attempt) {
         return watch -> attempt.run(observed(watch));
     }
 

@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.delivery;
 
+import java.util.concurrent.CompletionStage;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.jspecify.annotations.Nullable;
 
 /** One event in a {@link CallScheduler}, whose lock guards the mutable fields. */
@@ -13,19 +15,27 @@ final class Job {
 
         /** Passes each call through the observer, and does not throw otherwise. */
         Next run(CallObserver watch);
+
+        /** The run is stuck in a call and has been abandoned; the next one follows at once. Must not block. */
+        default void timedOut(String consumer, Failure failure) {}
     }
 
-    /** What follows a run. Exactly one part is used. */
-    record Next(@Nullable Runnable finish, long retryNanos) {
+    /** What follows a run: an action that finishes the job, or else a retry. */
+    record Next(@Nullable Runnable finish, @Nullable CompletionStage<?> laneFree, long retryNanos) {
 
         /** The action runs once the thread and the lane are free, and must not block. */
         static Next finish(Runnable action) {
-            return new Next(action, 0);
+            return new Next(action, null, 0);
+        }
+
+        /** The same, but later jobs of the lane wait until the stage has completed normally. */
+        static Next finish(Runnable action, CompletionStage<?> laneFree) {
+            return new Next(action, laneFree, 0);
         }
 
         /** Frees the thread, but keeps later jobs of the lane waiting. */
         static Next retryAfter(long nanos) {
-            return new Next(null, nanos);
+            return new Next(null, null, nanos);
         }
     }
 

@@ -27,7 +27,7 @@ final class LocalDestination implements Destination {
     private final String channel;
     private final CallScheduler scheduler;
     private final CallScheduler.Source source;
-    private final Function<OutboxEvent, Delivery.Attempt> delivery;
+    private final Function<OutboxEvent, Attempt> delivery;
     private final Function<OutboxEvent, Optional<String>> whyUnknown;
     private final Map<UUID, Job> jobs = new ConcurrentHashMap<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
@@ -35,7 +35,7 @@ final class LocalDestination implements Destination {
     LocalDestination(
             String channel,
             CallScheduler scheduler,
-            Function<OutboxEvent, Delivery.Attempt> delivery,
+            Function<OutboxEvent, Attempt> delivery,
             Function<OutboxEvent, Optional<String>> whyUnknown) {
         this.channel = channel;
         this.scheduler = scheduler;
@@ -47,7 +47,7 @@ final class LocalDestination implements Destination {
     /** The engine keeps each aggregate's order, so every event has a lane of its own. */
     CompletionStage<Void> send(OutboxEvent event) {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        Delivery.Attempt attempt = delivery.apply(event);
+        Attempt attempt = delivery.apply(event);
         Job job = source.submit(event.id(), watch -> {
             Optional<Failure> failure = deliver(attempt, watch);
             return Job.Next.finish(() -> failure.ifPresentOrElse(
@@ -57,9 +57,11 @@ final class LocalDestination implements Destination {
         return result.whenComplete((acked, failure) -> jobs.remove(event.id(), job));
     }
 
-    private Optional<Failure> deliver(Delivery.Attempt attempt, CallObserver watch) {
+    private Optional<Failure> deliver(Attempt attempt, CallObserver watch) {
         try {
-            return attempt.run(watch);
+            return attempt.run(watch) instanceof Attempt.Failed failed
+                    ? Optional.of(failed.failure())
+                    : Optional.empty();
         } catch (RuntimeException e) {
             // Such as a parked event whose headers were repaired wrongly.
             return Optional.of(new Failure(channel, e));

@@ -38,6 +38,7 @@ class ChannelSubscriberTest {
     private final List<String> steps = new CopyOnWriteArrayList<>();
     private final Semaphore demand = new Semaphore(0);
     private CallScheduler scheduler;
+    private Function<Throwable, CompletionStage<Void>> nackResult = cause -> CompletableFuture.completedStage(null);
 
     /** Allows two attempts. */
     private ChannelSubscriber subscriber(
@@ -47,7 +48,9 @@ class ChannelSubscriberTest {
         scheduler = new CallScheduler(settings, concurrency.orElse(1), Thread::new, System::nanoTime);
         var consumers = new ChannelSubscriber.Consumers(
                 message -> (Envelope) ((Message<?>) message).getPayload(),
-                event -> watch -> consumer.apply(event).map(cause -> new Failure("billing", cause)),
+                event -> watch -> consumer.apply(event)
+                        .<Attempt.Result>map(cause -> new Attempt.Failed(new Failure("billing", cause)))
+                        .orElseGet(Attempt.Done::new),
                 () -> steps.add("failing"));
         ChannelSubscriber subscriber = new ChannelSubscriber(
                 settings, new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)), scheduler, consumers);
@@ -72,7 +75,10 @@ class ChannelSubscriberTest {
     private Message<Envelope> message(String id, String key, int bytes) {
         Envelope event =
                 new Envelope(EventMetadata.of(Map.of("id", id, "partitionkey", key), Map.of()), new byte[bytes]);
-        return Message.of(event, () -> step("ack" + id), cause -> step("nack" + id));
+        return Message.of(event, () -> step("ack" + id), cause -> {
+            step("nack" + id);
+            return nackResult.apply(cause);
+        });
     }
 
     private CompletionStage<Void> step(String name) {
@@ -138,6 +144,56 @@ class ChannelSubscriberTest {
         broken.set(false);
         await().untilAsserted(() -> assertThat(steps).containsExactly("ack1", "ack2", "ack3", "ack4", "ack5"));
         assertThat(effects).containsExactly("2", "4", "5", "1", "3");
+    }
+
+    /** Event 1 is nacked. Event 3, of another aggregate, is sent after that, and so would run after event 2. */
+    private void nackTheFirst(List<String> effects) {
+        ChannelSubscriber subscriber = subscriber(OnFailure.NACK, OptionalInt.of(1), event -> {
+            if (event.metadata().id().equals("1")) {
+                return Optional.of(new IOException());
+            }
+            effects.add(event.metadata().id());
+            return Optional.empty();
+        });
+        send(subscriber, message("1", "a", 0));
+        send(subscriber, message("2", "a", 0));
+        await().until(() -> steps.contains("nack1"));
+        subscriber.onNext(message("3", "b", 0));
+    }
+
+    @Test
+    void successorsAndLaterAcksWaitForADeadLetter() {
+        CompletableFuture<Void> deadLetter = new CompletableFuture<>();
+        nackResult = cause -> deadLetter;
+        List<String> effects = new CopyOnWriteArrayList<>();
+        nackTheFirst(effects);
+        await().until(() -> effects.contains("3"));
+        assertThat(effects).containsExactly("3");
+        assertThat(steps).containsExactly("nack1");
+
+        deadLetter.complete(null);
+
+        await().untilAsserted(() -> assertThat(steps).containsExactly("nack1", "ack2", "ack3"));
+    }
+
+    @Test
+    void aNackThatStopsTheConnectorEndsAllCallsAndAcks() {
+        nackResult = CompletableFuture::failedStage;
+        List<String> effects = new CopyOnWriteArrayList<>();
+        nackTheFirst(effects);
+
+        await().until(() -> Collections.frequency(steps, "failing") > 3);
+
+        assertThat(effects).isEmpty();
+        assertThat(steps).containsOnly("nack1", "failing");
+    }
+
+    @Test
+    void aNackThatIsLostInARebalanceDoesNotStopTheChannel() {
+        nackResult = cause -> CompletableFuture.failedStage(new IllegalStateException("Not the owner"));
+        nackTheFirst(new CopyOnWriteArrayList<>());
+
+        await().untilAsserted(() -> assertThat(steps).containsExactly("nack1", "ack2", "ack3"));
     }
 
     @Test
