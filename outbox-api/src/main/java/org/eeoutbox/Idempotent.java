@@ -38,8 +38,8 @@ import java.lang.annotation.Target;
  * {@code CloudEventMetadata}); a {@code jakarta.jms.Message}; a {@code Map} with headers. Of headers and properties
  * those of CloudEvents count, {@code ce_id}, {@code ce-id}, {@code cloudEvents:id} or {@code cloudEvents_id}; so do the
  * attributes by which the order is checked, {@code sequence} and {@code previoussequence}. The prefix of the transport's
- * own binding wins over the others, and a transport's headers win over a {@code Map}. A structured-mode CloudEvent from
- * Kafka is identified by its envelope, and the method receives its data as the payload or the record's value.
+ * own binding wins over the others, and a transport's headers win over a {@code Map}. A structured-mode CloudEvent
+ * is identified by its envelope, and the method receives its data as the payload or the record's value.
  *
  * <p><b>The order</b> of each aggregate's events is checked where they tell it, see
  * {@code outbox.inbox.<consumer>.order}: {@code warn} (default) and {@code ignore} call the method all the same,

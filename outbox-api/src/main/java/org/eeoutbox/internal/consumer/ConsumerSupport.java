@@ -52,7 +52,7 @@ public interface ConsumerSupport {
      * Unwraps a structured-mode CloudEvent that {@link #read} could not, perhaps after a repair.
      *
      * @param event any event
-     * @return the same one, unless it is a structured one without attributes
+     * @return the same one, unless its payload is still its envelope
      * @throws org.eeoutbox.OutboxMessageException if it is unreadable
      */
     Envelope unwrap(Envelope event);

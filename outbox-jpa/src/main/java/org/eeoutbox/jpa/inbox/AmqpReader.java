@@ -4,6 +4,7 @@ import static org.eeoutbox.jpa.inbox.Reflection.call;
 import static org.eeoutbox.jpa.inbox.Reflection.is;
 
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,17 @@ final class AmqpReader implements HeaderReader {
     @Override
     public @Nullable Object contentType(Object carrier) {
         return call(carrier, "getContentType");
+    }
+
+    @Override
+    public Optional<StructuredEvent> structured(Object carrier) {
+        return StructuredEvent.in(
+                Headers.text(contentType(carrier)),
+                () -> Optional.ofNullable(body(carrier))
+                        .orElseGet(() -> call(call(carrier, "getMessage"), "bodyAsString")),
+                name -> Headers.prefix(carrier)
+                        .map(prefix -> header(carrier, prefix + name))
+                        .orElse(null));
     }
 
     /** The connector parses JSON, and rounds its decimals to doubles. */

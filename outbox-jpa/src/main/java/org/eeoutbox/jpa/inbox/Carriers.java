@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -21,15 +22,31 @@ final class Carriers {
 
     private final List<?> values;
 
+    /** The body that belongs to an {@link EventMetadata} among the values, if it is still as the broker has sent it. */
+    private final @Nullable Object body;
+
     Carriers(Stream<?> candidates) {
-        values = candidates.filter(Objects::nonNull).toList();
+        this(candidates, null);
+    }
+
+    Carriers(Stream<?> candidates, @Nullable Object body) {
+        this.values = candidates.filter(Objects::nonNull).toList();
+        this.body = body;
     }
 
     /** Throws if the body is unreadable. */
     private Optional<StructuredEvent> structured() {
-        return values.stream()
-                .flatMap(value -> Headers.KAFKA.structured(value).stream())
-                .findFirst();
+        return values.stream().flatMap(value -> structured(value).stream()).findFirst();
+    }
+
+    private Optional<StructuredEvent> structured(Object carrier) {
+        if (carrier instanceof EventMetadata event) {
+            return StructuredEvent.in(
+                    TransportMetadata.contentType(event),
+                    () -> body,
+                    name -> event.attribute(name).orElse(null));
+        }
+        return Headers.transport(carrier.getClass()).flatMap(reader -> reader.structured(carrier));
     }
 
     /** What the transport says comes first, so that neither a body nor another header can override it. */
@@ -49,8 +66,7 @@ final class Carriers {
         try {
             return TransportMetadata.envelope(carriers, structured(), payload);
         } catch (OutboxMessageException unreadable) {
-            // It stays whole, so that it can be parked. Its delivery fails with the same cause.
-            return TransportMetadata.envelope(carriers, Optional.empty(), payload);
+            return TransportMetadata.unreadable(carriers, payload);
         }
     }
 

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.inbox;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,11 @@ interface HeaderReader {
     /** The bytes that the broker has sent, where the connector's payload may differ from them. */
     default @Nullable Object body(Object carrier) {
         return null;
+    }
+
+    /** The structured-mode event that the carrier holds; throws if it is unreadable. */
+    default Optional<StructuredEvent> structured(Object carrier) {
+        return Optional.empty();
     }
 
     /** Prefixes of CloudEvents attributes, by priority. An application's own headers cannot use the first two. */

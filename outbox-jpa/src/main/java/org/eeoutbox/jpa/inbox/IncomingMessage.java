@@ -64,7 +64,7 @@ record IncomingMessage(Message<?> message) {
         if (!hasMetadata) {
             ofOwnConnector().or(() -> wrapped(application)).ifPresent(parts::add);
         }
-        return new Carriers(parts.stream());
+        return new Carriers(parts.stream(), message.getPayload());
     }
 
     Envelope envelope(ClassLoader application) {

@@ -57,15 +57,14 @@ final class KafkaReader implements HeaderReader {
                 .map(KafkaRecord::new);
     }
 
-    /** The structured-mode event in a record or its metadata. A record with an id header counts as binary mode. */
-    Optional<StructuredEvent> structured(Object carrier) {
-        Object record = record(carrier).map(KafkaRecord::record).orElse(null);
-        if (record == null
-                || header(record, "ce_id") != null
-                || !StructuredEvent.isContentType(Headers.text(header(record, "content-type")))) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(call(record, "value")).map(StructuredEvent::new);
+    @Override
+    public Optional<StructuredEvent> structured(Object carrier) {
+        return record(carrier)
+                .map(KafkaRecord::record)
+                .flatMap(record -> StructuredEvent.in(
+                        Headers.text(contentType(record)),
+                        () -> call(record, "value"),
+                        name -> header(record, "ce_" + name)));
     }
 
     /** A copy of the record in binary mode. The original stays intact for the connector's dead-letter queue. */
@@ -75,7 +74,9 @@ final class KafkaReader implements HeaderReader {
             Object headers = Class.forName("org.apache.kafka.common.header.internals.RecordHeaders", true, kafka)
                     .getConstructor(Iterable.class)
                     .newInstance(Arrays.asList((Object[]) requireNonNull(call(call(record, "headers"), "toArray"))));
-            call(headers, "remove", "content-type");
+            headers(record).keySet().stream()
+                    .filter(name -> name.equals("content-type") || name.startsWith("ce_"))
+                    .forEach(name -> call(headers, "remove", name));
             event.attributes()
                     .forEach((name, value) -> call(
                             headers,

@@ -13,6 +13,11 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessageException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +37,42 @@ final class StructuredEvent {
         } catch (RuntimeException e) {
             throw failure("is not a JSON object. Send one event per message, in the JSON format", e);
         }
+        if (JsonValue.NULL.equals(envelope.getOrDefault("id", JsonValue.NULL))
+                || Stream.of("specversion", "data", "data_base64").noneMatch(envelope::containsKey)) {
+            // It would otherwise be delivered as an event without data.
+            throw new OutboxMessageException(
+                    "A message has the content type of a structured-mode CloudEvent, but its body"
+                            + " lacks 'id' or 'specversion'. Send the whole event, or the content type of its data.");
+        }
+    }
+
+    /**
+     * The event in a message's body. The content type decides, since a structured message may repeat its attributes as headers.
+     * The outbox itself always publishes in binary mode, so a CloudEvent that is the payload of its event stays whole.
+     *
+     * @param headers gives an attribute from the message's headers, by its bare name
+     * @throws OutboxMessageException if the body should be an envelope, and is none
+     */
+    static Optional<StructuredEvent> in(
+            @Nullable String contentType, Supplier<@Nullable Object> body, Function<String, @Nullable Object> headers) {
+        Object value = isContentType(contentType) ? body.get() : null;
+        if (value == null) {
+            return Optional.empty();
+        }
+        return headers.apply("aggregatetype") == null
+                ? Optional.of(new StructuredEvent(value))
+                : withId(value, Headers.text(headers.apply("id")));
+    }
+
+    /** Empty unless the body is the envelope of exactly that event. */
+    static Optional<StructuredEvent> withId(Object body, @Nullable String id) {
+        try {
+            return Optional.of(new StructuredEvent(body))
+                    .filter(event -> event.envelope.containsKey("specversion")
+                            && Objects.equals(event.attributes().get("id"), id));
+        } catch (OutboxMessageException notAnEnvelope) {
+            return Optional.empty();
+        }
     }
 
     static boolean isContentType(@Nullable String contentType) {
@@ -39,7 +80,7 @@ final class StructuredEvent {
     }
 
     boolean isEnvelope(@Nullable Object payload) {
-        return body.equals(payload);
+        return Objects.deepEquals(body, payload);
     }
 
     Map<String, String> attributes() {

@@ -36,9 +36,8 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
     /** All attributes come from one carrier and have one prefix, so that no other header can override them. */
     static Envelope envelope(List<?> carriers, Optional<StructuredEvent> structured, @Nullable Object payload) {
         if (structured.isPresent()) {
-            Map<String, String> unwrapped = structured.get().attributes();
             return new Envelope(
-                    new TransportMetadata(carriers, unwrapped::get, () -> unwrapped.keySet().stream()),
+                    withAttributes(carriers, structured.get().attributes()),
                     structured.get().data(byte[].class));
         }
         for (Object carrier : carriers) {
@@ -66,18 +65,54 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
         return new Envelope(new TransportMetadata(carriers, name -> null, Stream::empty), bytes(payload));
     }
 
-    /** Parses a structured-mode event that has no attributes yet. */
+    /**
+     * A structured-mode event that cannot be read. It stays whole, so that it can be parked, and in its aggregate if headers
+     * name one. It has no id, so {@link #unwrap} fails its delivery until it has been repaired.
+     */
+    static Envelope unreadable(List<?> carriers, @Nullable Object payload) {
+        Envelope whole = envelope(carriers, Optional.empty(), payload);
+        Map<String, String> attributes = new TreeMap<>(whole.metadata().attributes());
+        attributes.remove("id");
+        carriers.stream()
+                .flatMap(
+                        carrier -> Headers.transport(carrier.getClass())
+                                .map(reader -> Headers.text(reader.contentType(carrier)))
+                                .stream())
+                .findFirst()
+                .ifPresent(type -> attributes.put("datacontenttype", type));
+        return new Envelope(withAttributes(carriers, attributes), whole.payload());
+    }
+
+    private static EventMetadata withAttributes(List<?> carriers, Map<String, String> attributes) {
+        for (Object carrier : carriers) {
+            if (carrier instanceof EventMetadata metadata) {
+                return EventMetadata.of(attributes, metadata.headers());
+            }
+        }
+        return new TransportMetadata(carriers, attributes::get, () -> attributes.keySet().stream());
+    }
+
+    /**
+     * Parses a structured-mode event that was unreadable when it arrived. Earlier releases also parked readable ones whole,
+     * if they repeated their id as a header.
+     */
     static Envelope unwrap(Envelope event) {
         EventMetadata metadata = event.metadata();
-        if (metadata.attribute("id").isPresent()
-                || event.payload() == null
-                || !StructuredEvent.isContentType(
-                        metadata.header("content-type").orElse(null))) {
+        Object body = event.payload();
+        if (body == null || !StructuredEvent.isContentType(contentType(metadata))) {
             return event;
         }
-        StructuredEvent structured = new StructuredEvent(event.payload());
-        Map<String, String> headers = new TreeMap<>(metadata.headers());
-        return new Envelope(EventMetadata.of(structured.attributes(), headers), structured.data(byte[].class));
+        Optional<String> id = metadata.attribute("id");
+        return (id.isPresent() ? StructuredEvent.withId(body, id.get()) : Optional.of(new StructuredEvent(body)))
+                .map(structured -> new Envelope(
+                        EventMetadata.of(structured.attributes(), metadata.headers()), structured.data(byte[].class)))
+                .orElse(event);
+    }
+
+    static @Nullable String contentType(EventMetadata event) {
+        return event.header("content-type")
+                .or(() -> event.attribute("datacontenttype"))
+                .orElse(null);
     }
 
     private static @Nullable Object bytes(@Nullable Object payload) {

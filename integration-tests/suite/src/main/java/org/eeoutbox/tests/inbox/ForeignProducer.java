@@ -23,6 +23,12 @@ record ForeignProducer(String topic, String source) {
         return record(envelope, Map.of("content-type", "application/cloudevents+json; charset=UTF-8"));
     }
 
+    ProducerRecord<String, String> structuredWithHeaders(String id, String data) {
+        ProducerRecord<String, String> record = structured(id, data);
+        binary(id, data).headers().forEach(record.headers()::add);
+        return record;
+    }
+
     private ProducerRecord<String, String> record(String value, Map<String, String> headers) {
         ProducerRecord<String, String> record = new ProducerRecord<>(topic, "key", value);
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));

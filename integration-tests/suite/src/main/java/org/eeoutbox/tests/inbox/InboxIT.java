@@ -152,7 +152,7 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
         send(producer.structured(ids.get(0), data.get(0)));
         send(producer.structured(ids.get(1), data.get(1)));
         send(producer.binary(ids.get(1), data.get(1)));
-        send(producer.structured(ids.get(2), data.get(2)));
+        send(producer.structuredWithHeaders(ids.get(2), data.get(2)));
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(data).map(each -> invoices(prefix + each)).containsExactly(1, 1, 1));
