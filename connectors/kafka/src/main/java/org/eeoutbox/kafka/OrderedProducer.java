@@ -8,6 +8,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
@@ -145,13 +146,14 @@ final class OrderedProducer {
     }
 
     /**
-     * Expiry stops the producer even without a successor: it may be the only sign of a broken client, and kafka-clients 3.9
-     * reuses the buffer of an expired batch that it has yet to write to the socket.
+     * A retriable failure stops the producer even without a successor. If the retries have run out, the batch keeps its
+     * sequence numbers, and the broker would reject the partition's next batch as out of order. Expiry may be the only sign
+     * of a broken client, and kafka-clients 3.9 reuses the buffer of an expired batch that it has yet to write to the socket.
      */
     private void failed(Submission submission, int index, Exception failure, boolean hasSuccessor) {
         boolean aborted = isGeneric(failure) && (stopped || submission.records().size() > 1);
         try {
-            if ((hasSuccessor || failure instanceof TimeoutException) && !closedInCallback) {
+            if ((hasSuccessor || failure instanceof RetriableException) && !closedInCallback) {
                 closedInCallback = true;
                 close();
             }

@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -28,6 +30,7 @@ import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -202,6 +205,37 @@ class PipelineOrderIT {
             assertThat(outcomes).containsOnly(ACK);
             assertThat(stored()).isEqualTo(upTo(60));
         }
+    }
+
+    /** The client keeps the sequence numbers of a batch whose retries have run out, although the broker has never stored it. */
+    @Test
+    void theFirstSendAfterALackOfReplicasIsAcked() {
+        KafkaPublisher publisher = publisher("retries=2");
+        try (KafkaBroker second = broker.startSecondNode()) {
+            eventually().until(() -> admin.describeCluster().nodes().get().size() == 2);
+            createTopic();
+            moveTo(List.of(1, 2));
+            assertRecovers(publisher, 1);
+            second.stop();
+        }
+        awaitReplicas(List.of(1));
+        KafkaPublisher probe = publisher("retries=1", "client.id=probe");
+        requireReplicas(2);
+        eventually().until(() -> batch(1).sendWith(probe).contains("NotEnoughReplicas"));
+        assertThat(batch(1).sendWith(publisher)).containsExactly("NotEnoughReplicas");
+
+        requireReplicas(1);
+        eventually().until(() -> batch(1).sendWith(probe).contains(ACK));
+
+        assertThat(batch(2).sendWith(publisher)).containsOnly(ACK);
+        assertThat(stored()).endsWith(1, 2);
+    }
+
+    private void requireReplicas(int count) {
+        var entry = new ConfigEntry("min.insync.replicas", Integer.toString(count));
+        admin.incrementalAlterConfigs(Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, topic),
+                List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))));
     }
 
     @Test
