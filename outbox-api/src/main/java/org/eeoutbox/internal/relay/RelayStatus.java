@@ -28,6 +28,15 @@ public interface RelayStatus {
     }
 
     /**
+     * Lists the channels from brokers whose consumers make no progress on this node.
+     *
+     * @return by channel name
+     */
+    default List<StalledConsumer> stalledConsumers() {
+        return List.of();
+    }
+
+    /**
      * One channel on this node.
      *
      * @param problem why it cannot publish, if so

@@ -41,6 +41,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     private final Consumers consumers;
     private final CallScheduler.Source source;
     private final AckWindow window;
+    private final Stalls stalls;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     /** Whether a message has been requested and has not arrived. */
@@ -60,6 +61,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         this.retry = retry;
         this.delays = new RetryDelays(retry, settings.onFailure(), Math::random);
         this.consumers = consumers;
+        this.stalls = new Stalls(settings, System::nanoTime);
         this.source = scheduler.newSource();
         this.window = new AckWindow(
                 settings.concurrency().isPresent() || settings.parks() ? MAX_UNACKED : 1, this::requestMore);
@@ -76,6 +78,10 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             }
             return Job.Next.finish(() -> {});
         });
+    }
+
+    Stalls stalls() {
+        return stalls;
     }
 
     /** Requests nothing more, and no longer reports failures. */
@@ -187,6 +193,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             attempts += excused ? 0 : 1;
             String id = event == null ? "without id" : Call.idOf(event);
             String channel = settings.channel();
+            stalls.retrying(this, id, cause);
             boolean skip = settings.onFailure() == OnFailure.SKIP;
             if (stopped) {
                 return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
@@ -223,6 +230,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
         /** Does not wait for the ack, which Open Liberty may complete only with a later offset commit. */
         private Job.Next ack() {
+            stalls.clear(this);
             return Job.Next.finish(() -> window.finish(slot, () -> {
                 respond(message::ack, ChannelSubscriber.this::logResponse);
                 return CompletableFuture.completedFuture(null);
@@ -234,6 +242,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
          * fails the nack with its cause, and delivers the event again after a restart.
          */
         private Job.Next nack(Throwable cause) {
+            stalls.clear(this);
             CompletableFuture<Void> passed = new CompletableFuture<>();
             AckWindow.Response nack = () -> {
                 respond(() -> message.nack(cause), failure -> {
@@ -279,6 +288,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         AtomicBoolean paused = new AtomicBoolean();
         source.submit(this, watch -> {
             if (paused.getAndSet(true) && !stopped) {
+                stalls.ended();
                 consumers.reportFailure().run();
                 ConsumerLog.CONNECTOR_FAILED.limited(
                         limiter,

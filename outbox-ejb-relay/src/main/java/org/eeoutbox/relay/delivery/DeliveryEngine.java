@@ -16,6 +16,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.Dispatcher;
@@ -140,6 +141,14 @@ public final class DeliveryEngine {
         return schedulers.values().stream()
                 .flatMap(scheduler -> scheduler.slowCalls().stream())
                 .sorted(Comparator.comparing(SlowCall::elapsed).reversed())
+                .toList();
+    }
+
+    /** The channels from brokers that make no progress, by name. */
+    public List<StalledConsumer> stalledConsumers() {
+        return subscribers.stream()
+                .flatMap(subscriber -> subscriber.stalls().find(slowCalls()).stream())
+                .sorted(Comparator.comparing(StalledConsumer::channel))
                 .toList();
     }
 

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
@@ -79,6 +80,11 @@ class Watch implements RelayStatus {
     @Override
     public List<SlowCall> slowCalls() {
         return delivery == null ? List.of() : delivery.slowCalls();
+    }
+
+    @Override
+    public List<StalledConsumer> stalledConsumers() {
+        return delivery == null ? List.of() : delivery.stalledConsumers();
     }
 
     /** Watches the typed consumers too. To be called first. */

@@ -13,6 +13,7 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerInfo;
@@ -31,7 +32,7 @@ import org.eeoutbox.spi.InboxCounts;
 /** Runs queries, and joins the tables' figures with this node's. */
 record Queries(Backend backend) {
 
-    record Channels(Instant at, List<Channel> channels) {}
+    record Channels(Instant at, List<Channel> channels, List<StalledConsumer> stalledConsumers) {}
 
     record Channel(ChannelStatus status, Optional<RelayStatus.Channel> node) {}
 
@@ -100,7 +101,8 @@ record Queries(Backend backend) {
                 overview.at(),
                 overview.channels().stream()
                         .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
-                        .toList());
+                        .toList(),
+                backend.relay.stalledConsumers());
     }
 
     /** The ID of a received event, which need not be a UUID, leads to its first parked copy. */

@@ -3,9 +3,12 @@ package org.eeoutbox.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.console.Client.Reply;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +60,26 @@ class ConsumerPagesTest extends EmbeddedConsole {
         assertThat(OPERATOR.submit(follow(OPERATOR, event, "Skip"), REASON).text())
                 .contains("was skipped");
         assertThat(TABLES.sql("SELECT channel FROM outbox_event")).containsExactly(CHANNEL);
+    }
+
+    @Test
+    void theOverviewShowsStalledConsumersAlthoughTheTablesAreInOrder() {
+        TABLES.postpone("running", "running");
+        assertThat(VIEWER.get("").text()).contains("No event is late").doesNotContain("stalled");
+
+        stall(
+                new StalledConsumer(
+                        "orders", "It fails.", Optional.of(Tables.MARKUP), Optional.of(Duration.ofMinutes(3))),
+                new StalledConsumer(Tables.MARKUP, "The login has failed.", Optional.empty(), Optional.empty()));
+
+        Reply page = VIEWER.get("");
+        assertThat(page.text())
+                .contains("orders are stalled on this node, for 3 min so far, at the event " + Tables.MARKUP
+                        + ". It fails.")
+                .contains(Tables.MARKUP + " are stalled on this node. The login has failed.")
+                .containsOnlyOnce("Publishing is up to date.")
+                .doesNotContain("No event is late");
+        assertThat(page.html().select("x-text")).isEmpty();
     }
 
     @Test

@@ -18,7 +18,9 @@ import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.LoginConfig;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.spi.InboxCounts;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** The servlet in one Tomcat for all subclasses. Its operations check no role, so every refusal is the console's own. */
@@ -29,6 +31,7 @@ abstract class EmbeddedConsole {
     static final Client OPERATOR = new Client(BASE, "operator");
     static final Client VIEWER = new Client(BASE, "viewer");
     static final Map<String, String> REASON = Map.of("reason", Tables.MARKUP);
+    private static volatile List<StalledConsumer> stalled = List.of();
 
     @BeforeEach
     void resetTables() {
@@ -77,6 +80,15 @@ abstract class EmbeddedConsole {
         return URI.create("http://127.0.0.1:" + tomcat.getConnector().getLocalPort() + "/shop/ops/");
     }
 
+    static void stall(StalledConsumer... consumers) {
+        stalled = List.of(consumers);
+    }
+
+    @AfterEach
+    void endStalls() {
+        stall();
+    }
+
     @SuppressWarnings("UnnecessaryAssignment") // Tomcat injects nothing.
     private static Context deploy(Tomcat tomcat, String path, ConsoleServlet servlet) {
         var node = new RelayStatus.Channel(
@@ -109,6 +121,11 @@ abstract class EmbeddedConsole {
     }
 
     private record SlowRelay(Map<String, RelayStatus.Channel> channels) implements RelayStatus {
+        @Override
+        public List<StalledConsumer> stalledConsumers() {
+            return stalled;
+        }
+
         @Override
         public List<SlowCall> slowCalls() {
             return List.of(

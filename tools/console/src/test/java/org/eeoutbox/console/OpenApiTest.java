@@ -6,7 +6,10 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import java.time.Duration;
+import java.util.Optional;
 import org.eeoutbox.console.Client.Reply;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +60,19 @@ class OpenApiTest extends EmbeddedConsole {
         TABLES.park("orders@billing", "a-1");
         assertResponse("/paths/~1event/get/responses/200", VIEWER.get("api/event?id=a-1"));
         assertResponse("/paths/~1consumers/get/responses/200", VIEWER.get("api/consumers"));
+    }
+
+    @Test
+    void describesStalledConsumers() {
+        stall(new StalledConsumer("orders", "It fails.", Optional.of("7"), Optional.of(Duration.ofMinutes(3))));
+        Reply reply = VIEWER.get("api/overview");
+
+        assertResponse("/paths/~1overview/get/responses/200", reply);
+        assertThat(reply.json()
+                        .getJsonArray("stalledConsumers")
+                        .getJsonObject(0)
+                        .getInt("elapsed"))
+                .isEqualTo(180);
     }
 
     private static void assertResponse(String pointer, Reply reply) {

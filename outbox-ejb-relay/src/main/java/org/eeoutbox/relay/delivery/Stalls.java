@@ -1,0 +1,93 @@
+package org.eeoutbox.relay.delivery;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.engine.FailureText;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks what holds back a broker's channel: a connector that has stopped, a failing event or a hanging call. Thread-safe. */
+final class Stalls {
+
+    /** From here on, the metrics also count a slow call as failing. */
+    private static final Duration HANGING = Duration.ofMinutes(1);
+
+    private record Retry(String eventId, String error, int failures, long since) {}
+
+    private final ConsumerSettings settings;
+    private final LongSupplier clock;
+    private final Map<Object, Retry> retries = new ConcurrentHashMap<>();
+    private volatile @Nullable Long endedAt;
+
+    Stalls(ConsumerSettings settings, LongSupplier nanoClock) {
+        this.settings = settings;
+        this.clock = nanoClock;
+    }
+
+    /** A message has failed, and is retried in place. */
+    void retrying(Object message, String eventId, Throwable cause) {
+        String error = FailureText.classes(cause);
+        retries.merge(
+                message,
+                new Retry(eventId, error, 1, clock.getAsLong()),
+                (earlier, first) -> new Retry(eventId, error, earlier.failures() + 1, earlier.since()));
+    }
+
+    /** A message no longer waits on this node. */
+    void clear(Object message) {
+        retries.remove(message);
+    }
+
+    /** The connector delivers nothing more. */
+    void ended() {
+        if (endedAt == null) {
+            endedAt = clock.getAsLong();
+        }
+    }
+
+    /** The gravest stall, given this node's slow calls. An event that succeeds within {@code slow-after} is none. */
+    Optional<StalledConsumer> find(List<SlowCall> slowCalls) {
+        Long ended = endedAt;
+        if (ended != null) {
+            String reason = "The connector has stopped delivering. Fix the cause, and restart the application.";
+            return Optional.of(stall(reason, null, age(ended)));
+        }
+        return retries.values().stream()
+                .min(Comparator.comparingLong(Retry::since))
+                .filter(oldest -> age(oldest.since()).compareTo(settings.slowAfter()) >= 0)
+                .map(oldest -> stall(describe(oldest), oldest.eventId(), age(oldest.since())))
+                .or(() -> slowCalls.stream()
+                        .filter(call -> call.channel().equals(settings.channel()))
+                        .filter(call -> call.elapsed().compareTo(HANGING) >= 0)
+                        .max(Comparator.comparing(SlowCall::elapsed))
+                        .map(call -> stall(
+                                "A call of " + call.method() + " has not returned, and later events wait for it.",
+                                call.eventId(),
+                                call.elapsed())));
+    }
+
+    private String describe(Retry oldest) {
+        int others = retries.size() - 1;
+        return "An event has failed " + (oldest.failures() == 1 ? "once" : oldest.failures() + " times") + " ("
+                + oldest.error() + "), and later events wait while it is retried."
+                + (others > 0 ? " Other failing events: " + others + "." : "")
+                + (settings.onFailure() == ConsumerSettings.OnFailure.RETRY
+                        ? " Fix the cause, or set '" + settings.key("on-failure") + "=quarantine'."
+                        : "");
+    }
+
+    private Duration age(long since) {
+        return Duration.ofNanos(clock.getAsLong() - since);
+    }
+
+    private StalledConsumer stall(String reason, @Nullable String eventId, Duration elapsed) {
+        return new StalledConsumer(settings.channel(), reason, Optional.ofNullable(eventId), Optional.of(elapsed));
+    }
+}
