@@ -1,13 +1,16 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connector's unacked messages. Releases their acks and nacks in the order of arrival, so that an offset never passes an
- * unfinished event, whatever the connector's commit strategy. Thread-safe.
+ * A connector's unacked messages. Releases each partition's acks and nacks in the order of arrival, so that an offset never
+ * passes an unfinished event, whatever the connector's commit strategy. Thread-safe.
  */
 final class AckWindow {
 
@@ -21,21 +24,48 @@ final class AckWindow {
     /** One message. */
     static final class Slot {
 
+        private final Partition partition;
+        private final long number;
         private final long bytes;
         private @Nullable Response response;
+        private boolean failing;
 
-        private Slot(long bytes) {
+        private Slot(Partition partition, long number, long bytes) {
+            this.partition = partition;
+            this.number = number;
             this.bytes = bytes;
+        }
+    }
+
+    /** Exists while it has slots. */
+    private static final class Partition {
+
+        private final Object key;
+        private final Queue<Slot> slots = new ArrayDeque<>();
+        private long lastStarted = -1;
+        private long firstDropped = Long.MAX_VALUE;
+        private boolean releasing;
+
+        Partition(Object key) {
+            this.key = key;
+        }
+
+        /** Whether waiting can get further started events acked. */
+        boolean isDraining() {
+            Slot first = slots.element();
+            return first.number <= lastStarted && !first.failing;
         }
     }
 
     private static final long MAX_BYTES = 16L << 20;
 
-    private final Queue<Slot> slots = new ArrayDeque<>();
+    private final Map<Object, Partition> partitions = new HashMap<>();
     private final int maxMessages;
     private final Runnable onLateRoom;
+    private long arrivals;
+    private int messages;
     private long bytes;
-    private boolean releasing;
+    private boolean stopping;
 
     /** The listener is run when room has been made outside {@link #finish}. */
     AckWindow(int maxMessages, Runnable onLateRoom) {
@@ -44,45 +74,94 @@ final class AckWindow {
     }
 
     synchronized boolean hasRoom() {
-        return slots.size() < maxMessages && bytes < MAX_BYTES;
+        return messages < maxMessages && bytes < MAX_BYTES;
     }
 
-    synchronized Slot add(long payloadBytes) {
-        Slot slot = new Slot(payloadBytes);
-        slots.add(slot);
+    synchronized Slot add(Object partition, long payloadBytes) {
+        Slot slot = new Slot(partitions.computeIfAbsent(partition, Partition::new), arrivals++, payloadBytes);
+        slot.partition.slots.add(slot);
+        messages++;
         bytes += payloadBytes;
         return slot;
     }
 
-    /** The response runs without the lock, on this thread or one that finishes an earlier message. */
-    void finish(Slot slot, Response response) {
-        synchronized (this) {
-            slot.response = response;
-            if (releasing) {
-                return;
-            }
-            releasing = true;
+    /** Returns whether the message may be delivered. During a stop it may only if a started one would otherwise come again. */
+    synchronized boolean start(Slot slot) {
+        if (stopping && slot.number > slot.partition.lastStarted) {
+            return false;
         }
-        release(nextResponse(false));
+        slot.partition.lastStarted = Math.max(slot.partition.lastStarted, slot.number);
+        slot.failing = false;
+        return true;
     }
 
-    private void release(@Nullable Response first) {
-        for (Response next = first; next != null; next = nextResponse(true)) {
+    /** The message waits for a retry, which a stop does not wait for. */
+    synchronized void failed(Slot slot) {
+        slot.failing = true;
+        notifyAll();
+    }
+
+    /** Frees a message without a response. The connector delivers it again, here or elsewhere. */
+    void drop(Slot slot) {
+        synchronized (this) {
+            slot.partition.firstDropped = Math.min(slot.partition.firstDropped, slot.number);
+        }
+        finish(slot, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /** If so, its response must send nothing, or the offset could pass the dropped one. */
+    synchronized boolean followsDropped(Slot slot) {
+        return slot.number > slot.partition.firstDropped;
+    }
+
+    /** The response runs without the lock, on this thread or one that finishes an earlier message. */
+    void finish(Slot slot, Response response) {
+        Partition partition = slot.partition;
+        synchronized (this) {
+            slot.response = response;
+            if (partition.releasing) {
+                return;
+            }
+            partition.releasing = true;
+        }
+        release(partition, nextResponse(partition, false));
+    }
+
+    private void release(Partition partition, @Nullable Response first) {
+        for (Response next = first; next != null; next = nextResponse(partition, true)) {
             CompletableFuture<?> sent = next.send();
             if (!sent.isDone()) {
-                sent.thenRun(() -> release(nextResponse(true))).thenRun(onLateRoom);
+                sent.thenRun(() -> release(partition, nextResponse(partition, true)))
+                        .thenRun(onLateRoom);
                 return;
             }
         }
     }
 
     /** A slot counts until its response has run, so that a window of one requests nothing before the ack. */
-    private synchronized @Nullable Response nextResponse(boolean firstIsDone) {
+    private synchronized @Nullable Response nextResponse(Partition partition, boolean firstIsDone) {
         if (firstIsDone) {
-            bytes -= slots.remove().bytes;
+            bytes -= partition.slots.remove().bytes;
+            messages--;
+            notifyAll();
         }
-        Response response = slots.isEmpty() ? null : slots.element().response;
-        releasing = response != null;
+        if (partition.slots.isEmpty()) {
+            partitions.remove(partition.key);
+        }
+        Response response = partition.slots.isEmpty() ? null : partition.slots.element().response;
+        partition.releasing = response != null;
         return response;
+    }
+
+    /** From now on only the messages before started ones can start. */
+    synchronized void stop() {
+        stopping = true;
+    }
+
+    /** Waits until each partition's started messages are acked, or blocked by a failing one; at most until a nano time. */
+    synchronized void awaitDrained(long deadline) throws InterruptedException {
+        while (deadline - System.nanoTime() > 0 && partitions.values().stream().anyMatch(Partition::isDraining)) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
     }
 }

@@ -48,6 +48,11 @@ final class CallScheduler {
             return job;
         }
 
+        /** Ends the delay of some of its jobs. The predicate runs under the lock. */
+        void retryNow(Predicate<Job.Task> which) {
+            locked(() -> lanes.advance(job -> job.source.equals(this) && which.test(job.task)));
+        }
+
         /** How many more of its jobs could start now. */
         int capacity() {
             // In this order: a call that becomes slow takes its thread away before it leaves the load.

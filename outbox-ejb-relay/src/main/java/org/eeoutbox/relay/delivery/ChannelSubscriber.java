@@ -1,15 +1,19 @@
 package org.eeoutbox.relay.delivery;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
@@ -42,7 +46,14 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     private final CallScheduler.Source source;
     private final AckWindow window;
     private final Stalls stalls;
+    private final Function<Message<?>, @Nullable Assignment> assignments;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    /** Stands in for the partition of a connector that has none. */
+    private final Assignment unpartitioned = new Assignment();
+
+    /** Those whose revocation is awaited. */
+    private final Set<Assignment> watched = ConcurrentHashMap.newKeySet();
 
     /** Whether a message has been requested and has not arrived. */
     private final AtomicBoolean requested = new AtomicBoolean();
@@ -56,7 +67,12 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     /** Without a concurrency or parking, the channel takes one event at a time, in the broker's order. */
     ChannelSubscriber(
-            ConsumerSettings settings, RelayConfig.Retry retry, CallScheduler scheduler, Consumers consumers) {
+            ConsumerSettings settings,
+            RelayConfig.Retry retry,
+            CallScheduler scheduler,
+            Consumers consumers,
+            Function<Message<?>, @Nullable Assignment> assignments) {
+        this.assignments = assignments;
         this.settings = settings;
         this.retry = retry;
         this.delays = new RetryDelays(retry, settings.onFailure(), Math::random);
@@ -84,9 +100,19 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         return stalls;
     }
 
-    /** Requests nothing more, and no longer reports failures. */
+    /** Requests nothing more, starts only the events that lie before started ones, and no longer reports failures. */
     void stop() {
         stopped = true;
+        window.stop();
+    }
+
+    /** After {@link #stop}, waits for the acks of the started events, at most until a {@link System#nanoTime()}. */
+    void awaitDrained(long deadline) {
+        try {
+            window.awaitDrained(deadline);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
@@ -127,10 +153,25 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         requestMore();
     }
 
-    /** One message, until it is acked or nacked. Its runs follow each other. */
+    /** A revocation ends the pauses between retries, so that those messages are dropped and free their lanes. */
+    private Assignment assignmentOf(Message<?> message) {
+        Assignment assignment = requireNonNullElse(
+                message instanceof Assignment.Member member ? member.assignment() : assignments.apply(message),
+                unpartitioned);
+        if (watched.add(assignment)) {
+            assignment.onRevoked(() -> {
+                watched.remove(assignment);
+                source.retryNow(task -> task instanceof Received received && received.assignment.equals(assignment));
+            });
+        }
+        return assignment;
+    }
+
+    /** One message, until it is acked, nacked or dropped. Its runs follow each other. */
     private final class Received implements Job.Task {
 
         private final Message<?> message;
+        private final Assignment assignment;
         private final AckWindow.Slot slot;
         private @Nullable Envelope event;
         private @Nullable Attempt attempt;
@@ -139,14 +180,19 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         /** Only the failures that were the event's fault. */
         private int attempts;
 
+        /** The partition was revoked between the calls of one run. */
+        private volatile boolean cutShort;
+
         Received(Message<?> message) {
             this.message = message;
+            this.assignment = assignmentOf(message);
             try {
                 event = consumers.reader().apply(message);
             } catch (RuntimeException | LinkageError e) {
                 // Each run reads it again, and fails with the cause.
             }
-            this.slot = window.add(event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
+            this.slot =
+                    window.add(assignment, event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
         }
 
         Object lane() {
@@ -157,9 +203,51 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                             .orElse(this);
         }
 
+        /** A revocation waits for the run, and for the ack that follows it. */
         @Override
         public Job.Next run(CallObserver watch) {
-            if (halted) {
+            if (!assignment.begin()) {
+                return drop();
+            }
+            Job.Next next = null;
+            try {
+                next = deliver(call -> {
+                    cutShort = assignment.isRevoked();
+                    if (cutShort) {
+                        throw new Run.Abandoned();
+                    }
+                    return watch.started(call);
+                });
+            } catch (Run.Abandoned e) {
+                if (!cutShort) {
+                    throw e;
+                }
+                next = drop();
+            } finally {
+                if (next == null || next.finish() == null) {
+                    assignment.end();
+                }
+            }
+            Runnable finish = next.finish();
+            if (finish == null) {
+                return assignment.isRevoked() ? drop() : next;
+            }
+            return new Job.Next(
+                    () -> {
+                        finish.run();
+                        assignment.end();
+                    },
+                    next.laneFree(),
+                    0);
+        }
+
+        private Job.Next drop() {
+            return Job.Next.finish(() -> window.drop(slot));
+        }
+
+        private Job.Next deliver(CallObserver watch) {
+            if (halted || !window.start(slot)) {
+                window.failed(slot);
                 return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
             }
             Attempt.Result result;
@@ -189,6 +277,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
         private Job.Next failed(Throwable cause) {
             boolean excused = Blame.isExcused(cause);
+            window.failed(slot);
             failures++;
             attempts += excused ? 0 : 1;
             String id = event == null ? "without id" : Call.idOf(event);
@@ -232,7 +321,9 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         private Job.Next ack() {
             stalls.clear(this);
             return Job.Next.finish(() -> window.finish(slot, () -> {
-                respond(message::ack, ChannelSubscriber.this::logResponse);
+                if (!window.followsDropped(slot)) {
+                    respond(message::ack, ChannelSubscriber.this::logResponse);
+                }
                 return CompletableFuture.completedFuture(null);
             }));
         }
@@ -245,6 +336,10 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             stalls.clear(this);
             CompletableFuture<Void> passed = new CompletableFuture<>();
             AckWindow.Response nack = () -> {
+                if (window.followsDropped(slot)) {
+                    passed.complete(null);
+                    return passed;
+                }
                 respond(() -> message.nack(cause), failure -> {
                     if (failure != null && Causes.of(failure).anyMatch(cause::equals)) {
                         halted = true;

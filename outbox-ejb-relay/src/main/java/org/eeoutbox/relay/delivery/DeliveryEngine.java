@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -23,6 +25,7 @@ import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.WorkerThreads;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the events of all typed consumers of one deployment: one scheduler for each channel, fed by the relay or by a
@@ -120,13 +123,25 @@ public final class DeliveryEngine {
 
     /** Feeds a channel's consumers from a connector's stream. */
     public void subscribe(String channel, org.reactivestreams.Publisher<? extends Message<?>> stream) {
+        subscribe(channel, stream, message -> null);
+    }
+
+    /** The same, with a way to find the partitions of messages that do not name theirs. It is asked once for each. */
+    public void subscribe(
+            String channel,
+            org.reactivestreams.Publisher<? extends Message<?>> stream,
+            Function<Message<?>, @Nullable Assignment> assignments) {
         Delivery delivery = requireNonNull(deliveries.get(channel));
         var consumers = new ChannelSubscriber.Consumers(
                 dispatcher.support()::read,
                 event -> withObservers(delivery.toAll(event)),
                 () -> dispatcher.reportFailure(channel));
         var subscriber = new ChannelSubscriber(
-                dispatcher.settings(channel), defaults.retry(), requireNonNull(schedulers.get(channel)), consumers);
+                dispatcher.settings(channel),
+                defaults.retry(),
+                requireNonNull(schedulers.get(channel)),
+                consumers,
+                assignments);
         subscribers.add(subscriber);
         subscriber.subscribeTo(stream);
     }
@@ -158,7 +173,8 @@ public final class DeliveryEngine {
     }
 
     /**
-     * Stops the relay while local consumers can still finish. From now on a failure costs its event no attempt, since the
+     * Stops the relay while local consumers can still finish, and lets received events finish that lie before started ones,
+     * which would otherwise come again. From now on a failure costs its event no attempt, since the
      * consumer's beans may be gone. Calls that run beyond the grace are interrupted.
      */
     public void stop(Duration grace, Runnable stopRelay) {
@@ -168,6 +184,7 @@ public final class DeliveryEngine {
         try {
             stopRelay.run();
         } finally {
+            subscribers.forEach(subscriber -> subscriber.awaitDrained(deadline));
             schedulers.values().forEach(CallScheduler::stop);
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
             dispatcher.closeDeserializers();

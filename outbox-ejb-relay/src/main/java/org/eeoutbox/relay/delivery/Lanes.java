@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The order of a scheduler's jobs: only the first of each lane can run, first come, first served. Not thread-safe. */
@@ -57,6 +59,13 @@ final class Lanes {
             makeReady(delayed.remove());
         }
         return delayed.isEmpty() ? Long.MAX_VALUE : delayed.element().dueAt - now;
+    }
+
+    /** Makes some delayed jobs ready before they are due. */
+    void advance(Predicate<Job> which) {
+        List<Job> early = delayed.stream().filter(which).toList();
+        delayed.removeIf(which);
+        early.forEach(this::makeReady);
     }
 
     void makeReady(Job job) {

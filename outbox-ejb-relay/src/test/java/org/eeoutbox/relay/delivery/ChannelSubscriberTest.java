@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
@@ -29,6 +31,7 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.reactivestreams.Subscription;
@@ -37,6 +40,8 @@ class ChannelSubscriberTest {
 
     private final List<String> steps = new CopyOnWriteArrayList<>();
     private final Semaphore demand = new Semaphore(0);
+    private final Map<Message<?>, Assignment> assignments = new ConcurrentHashMap<>();
+    private Duration retryDelay = Duration.ofMillis(1);
     private CallScheduler scheduler;
     private Function<Throwable, CompletionStage<Void>> nackResult = cause -> CompletableFuture.completedStage(null);
 
@@ -53,7 +58,11 @@ class ChannelSubscriberTest {
                         .orElseGet(Attempt.Done::new),
                 () -> steps.add("failing"));
         ChannelSubscriber subscriber = new ChannelSubscriber(
-                settings, new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)), scheduler, consumers);
+                settings,
+                new RelayConfig.Retry(2, retryDelay, retryDelay.multipliedBy(2)),
+                scheduler,
+                consumers,
+                assignments::get);
         scheduler.start();
         subscriber.onSubscribe(new Subscription() {
             @Override
@@ -89,6 +98,28 @@ class ChannelSubscriberTest {
     private void send(ChannelSubscriber subscriber, Message<?> message) {
         await().pollInterval(Duration.ofMillis(1)).until(demand::tryAcquire);
         subscriber.onNext(message);
+    }
+
+    private void send(ChannelSubscriber subscriber, Assignment partition, String id, String key) {
+        Message<?> message = message(id, key, 0);
+        assignments.put(message, partition);
+        send(subscriber, message);
+    }
+
+    /** Each call is a step. That of event 1 lasts until it gets a permit. */
+    private ChannelSubscriber slowFirstCall(Semaphore permit) {
+        return subscriber(OnFailure.RETRY, OptionalInt.of(2), event -> {
+            if (event.metadata().id().equals("1")) {
+                steps.add("begin1");
+                permit.acquireUninterruptibly();
+            }
+            steps.add("call" + event.metadata().id());
+            return Optional.empty();
+        });
+    }
+
+    private static long inAMinute() {
+        return System.nanoTime() + Duration.ofMinutes(1).toNanos();
     }
 
     @AfterEach
@@ -194,6 +225,99 @@ class ChannelSubscriberTest {
         nackTheFirst(new CopyOnWriteArrayList<>());
 
         await().untilAsserted(() -> assertThat(steps).containsExactly("nack1", "ack2", "ack3"));
+    }
+
+    @Test
+    void aPartitionsAcksDoNotWaitForAnother() {
+        Semaphore permit = new Semaphore(0);
+        ChannelSubscriber subscriber = slowFirstCall(permit);
+        send(subscriber, new Assignment(), "1", "a");
+        send(subscriber, new Assignment(), "2", "b");
+
+        await().untilAsserted(() -> assertThat(steps).contains("ack2").doesNotContain("ack1"));
+        permit.release();
+    }
+
+    @Test
+    void aRevocationLetsTheRunningCallFinishAndAcksNothingBehindADroppedEvent() {
+        Semaphore permit = new Semaphore(0);
+        ChannelSubscriber subscriber = slowFirstCall(permit);
+        Assignment partition = new Assignment();
+        send(subscriber, partition, "1", "a");
+        send(subscriber, partition, "2", "a");
+        send(subscriber, partition, "3", "b");
+        await().until(() -> steps.containsAll(List.of("begin1", "call3")));
+
+        partition.revoke();
+        assertThat(partition.awaitCalls(System.nanoTime())).isFalse();
+        permit.release();
+        assertThat(partition.awaitCalls(inAMinute())).isTrue();
+
+        assertThat(steps).contains("ack1");
+        send(subscriber, new Assignment(), "4", "a");
+        await().until(() -> steps.contains("ack4"));
+        assertThat(steps).doesNotContain("call2", "ack2", "ack3");
+    }
+
+    @Test
+    void aRevocationEndsThePauseBeforeARetry() {
+        retryDelay = Duration.ofHours(1);
+        ChannelSubscriber subscriber = subscriber(OnFailure.NACK, OptionalInt.of(1), event -> {
+            steps.add("call" + event.metadata().id());
+            return event.metadata().id().equals("1") ? Optional.of(new IOException()) : Optional.empty();
+        });
+        Assignment partition = new Assignment();
+        send(subscriber, partition, "1", "a");
+        send(subscriber, partition, "2", "b");
+        await().until(() -> steps.contains("call2"));
+
+        partition.revoke();
+        send(subscriber, new Assignment(), "3", "a");
+
+        await().untilAsserted(() -> assertThat(steps).containsExactly("call1", "call2", "call3", "ack3"));
+    }
+
+    @Test
+    void anExpiredLeaseStartsNoCall() {
+        ChannelSubscriber subscriber = slowFirstCall(new Semaphore(0));
+        send(subscriber, new Assignment(() -> false), "2", "a");
+        send(subscriber, new Assignment(), "3", "a");
+
+        await().untilAsserted(() -> assertThat(steps).containsExactly("call3", "ack3"));
+    }
+
+    @Test
+    void aStopFinishesTheEventsBeforeFinishedOnesAndNoOthers() {
+        Semaphore permit = new Semaphore(0);
+        ChannelSubscriber subscriber = slowFirstCall(permit);
+        List<String> keys = List.of("a", "a", "b", "a");
+        for (int i = 0; i < keys.size(); i++) {
+            send(subscriber, message(Integer.toString(i + 1), keys.get(i), 0));
+        }
+        await().until(() -> steps.containsAll(List.of("begin1", "call3")));
+
+        subscriber.stop();
+        permit.release();
+        subscriber.awaitDrained(inAMinute());
+
+        assertThat(steps).containsSubsequence("ack1", "ack2", "ack3").doesNotContain("call4");
+    }
+
+    @Test
+    @Timeout(30)
+    void aStopDoesNotWaitForAFailingEvent() {
+        retryDelay = Duration.ofHours(1);
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, OptionalInt.of(1), event -> {
+            steps.add("call");
+            return Optional.of(new IOException());
+        });
+        send(subscriber, message("1", "a", 0));
+        await().until(() -> steps.contains("call"));
+
+        subscriber.stop();
+        subscriber.awaitDrained(inAMinute());
+
+        assertThat(steps).containsExactly("call");
     }
 
     @Test
