@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The model of the protocol keeps its promises within the small bounds, and every mutant of it breaks one. */
+/** The models of publishing and consuming keep their promises within the small bounds, and every mutant breaks one. */
 class ModelIT {
 
     @Test
@@ -22,6 +22,6 @@ class ModelIT {
         model.destroyForcibly();
         assertThat(ended).as("bin/model ended").isTrue();
         assertThat(model.exitValue()).as(Files.readString(said)).isZero();
-        assertThat(Files.readString(said)).containsPattern("model: runs=26 unexpected=0");
+        assertThat(Files.readString(said)).containsPattern("model: runs=67 unexpected=0");
     }
 }
