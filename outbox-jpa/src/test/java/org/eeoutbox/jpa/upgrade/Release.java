@@ -3,7 +3,8 @@ package org.eeoutbox.jpa.upgrade;
 /** The releases whose data is recorded; see compatibility/data. */
 enum Release {
     FIRST("b4be424", 2),
-    SECOND("b8c7fb19", 3);
+    SECOND("b8c7fb19", 3),
+    THIRD("b98b54c4", 4);
 
     final String commit;
     final int schemaVersion;

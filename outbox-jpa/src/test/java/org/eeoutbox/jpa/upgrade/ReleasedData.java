@@ -37,8 +37,8 @@ import org.eeoutbox.OutboxMessage;
  */
 final class ReleasedData {
 
-    /** A date by itself, or in the name of a partition. */
-    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|(?<=outbox_published_p)\\d{8}");
+    /** A date by itself, or in the name of a partition. The year 9999 stands for never. */
+    private static final Pattern DATE = Pattern.compile("2\\d{3}-\\d\\d-\\d\\d|(?<=outbox_published_p)\\d{8}");
 
     /** A sequence floor is stored as a time, and must keep matching the sequences. */
     private static final String FLOOR = "INSERT INTO outbox_schema VALUES (-";
@@ -49,9 +49,19 @@ final class ReleasedData {
     private final String script;
     private final Map<UUID, JsonObject> captured = new HashMap<>();
 
-    ReleasedData(Release release, String database) throws IOException {
+    /** What the store and the operations wrote, with the events that they were given. */
+    static ReleasedData ofStore(Release release, String database) throws IOException {
         String path = "/released/" + release.commit + "/" + database;
-        String dump = resource(path + ".sql");
+        return new ReleasedData(release, database, resource(path + ".sql"), resource(path + ".jsonl"));
+    }
+
+    /** What an application with consumers wrote. */
+    static ReleasedData ofApplication(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-application.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
+    private ReleasedData(Release release, String database, String dump, String events) throws IOException {
         LocalDate recorded = LocalDate.parse(
                 DATE.matcher(dump).results().findFirst().orElseThrow().group());
         long days =
@@ -69,7 +79,7 @@ final class ReleasedData {
                 .results()
                 .mapToLong(match -> Long.parseLong(match.group(1)))
                 .findFirst();
-        for (String line : shift(resource(path + ".jsonl"), days).lines().toList()) {
+        for (String line : shift(events, days).lines().toList()) {
             try (JsonReader reader = Json.createReader(new StringReader(line))) {
                 JsonObject event = reader.readObject();
                 captured.put(UUID.fromString(event.getString("id")), event);

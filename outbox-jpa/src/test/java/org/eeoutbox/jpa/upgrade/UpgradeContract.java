@@ -3,15 +3,9 @@ package org.eeoutbox.jpa.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.smallrye.config.SmallRyeConfigBuilder;
 import java.lang.annotation.RetentionPolicy;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -20,62 +14,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.jpa.inbox.DirectInbox;
-import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
-import org.eeoutbox.jpa.schema.Scripts;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
-import org.eeoutbox.operations.Intent;
-import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.OutboxStore;
-import org.eeoutbox.spi.PublishedArchive;
-import org.eeoutbox.spi.ShardId;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Today's code carries on with the tables and rows of each release. An aggregate's id says what state it was in. */
-abstract class UpgradeContract {
+abstract class UpgradeContract extends ApplicationUpgradeContract {
 
-    private static final int SHARDS = 8;
-    private static final String TEXT = "é 漢 🎉";
     private static final Set<String> CHANNELS = Set.of("orders", "paused");
     private static final Set<String> FLOORS = Set.of("floors");
-    private static final Intent INTENT = Intent.because("upgrade");
-    private static final OutboxStore.Limits LIMITS = new OutboxStore.Limits(100, 1_000_000, Duration.ofMinutes(1));
     private static final List<String> EXPIRING = List.of("published", "audit", "inbox", "inbox_sequence");
     private static final List<String> LASTING =
             List.of("schema", "channel", "shard", "aggregate", "event", "waiting", "blocked", "quarantine");
 
-    private final String product;
     private ReleasedData released;
-    private DataSource database;
-    private Connection connection;
-    private Schema schema;
-    private OutboxStore store;
-    private OutboxOperations operations;
 
     UpgradeContract(String product) {
-        this.product = product;
+        super(product);
     }
-
-    abstract DataSource emptyDatabase() throws SQLException;
-
-    /** The data of a release, on its own schema version or migrated to the latest. */
-    record Upgrade(Release release, boolean migrated) {}
 
     @java.lang.annotation.Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
@@ -88,19 +56,9 @@ abstract class UpgradeContract {
     }
 
     private void restore(Upgrade upgrade) throws Exception {
-        database = emptyDatabase();
-        connection = database.getConnection();
-        released = new ReleasedData(upgrade.release(), product);
-        released.restore(connection);
-        open(upgrade.migrated() ? Schema.Mode.CREATE : Schema.Mode.VALIDATE);
-        Scripts scripts = new Scripts(schema.dialect(), TableNames.DEFAULT);
-        assertThat(scripts.installed(connection))
-                .isEqualTo(upgrade.migrated() ? scripts.latest() : upgrade.release().schemaVersion);
-    }
-
-    @AfterEach
-    void disconnect() throws SQLException {
-        connection.close();
+        released = ReleasedData.ofStore(upgrade.release(), product);
+        restore(released, upgrade);
+        store.open(CHANNELS);
     }
 
     @OnEachUpgrade
@@ -148,9 +106,10 @@ abstract class UpgradeContract {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(boolean migrated) throws Exception {
-        restore(new Upgrade(Release.SECOND, migrated));
+    @CsvSource({"SECOND, false", "SECOND, true", "THIRD, false", "THIRD, true"})
+    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(Release release, boolean migrated)
+            throws Exception {
+        restore(new Upgrade(release, migrated));
         publish(FLOORS);
         Duration week = Duration.ofDays(7);
         RetentionPeriods periods = new RetentionPeriods(week, week, week, Optional.of(Duration.ofDays(1)));
@@ -179,6 +138,7 @@ abstract class UpgradeContract {
     void aNodeThatMigratesTheSchemaKeepsTheData(Upgrade upgrade) throws Exception {
         restore(upgrade);
         open(Schema.Mode.CREATE);
+        store.open(CHANNELS);
         assertBacklogIsPublished();
         assertThat(operations.restartSequences(INTENT).done()).isTrue();
         DirectCapture.append(
@@ -195,11 +155,7 @@ abstract class UpgradeContract {
     @OnEachUpgrade
     void encryptedPayloadsAreReadableAfterAKeyRotation(Upgrade upgrade) throws Exception {
         restore(upgrade);
-        AesGcmProtector protector = AesGcmProtector.of(new SmallRyeConfigBuilder()
-                        .withDefaultValue(
-                                AesGcmProtector.KEYS_KEY, "k2:Dw4NDAsKCQgHBgUEAwIBAA==,k1:AAECAwQFBgcICQoLDA0ODw==")
-                        .build())
-                .orElseThrow();
+        AesGcmProtector protector = rotatedKeys();
         republishQuarantine();
         replay("history");
         assertThat(publish())
@@ -306,13 +262,6 @@ abstract class UpgradeContract {
         assertBacklogIsPublished();
     }
 
-    private void open(Schema.Mode mode) {
-        schema = new Schema(database, mode, TableNames.DEFAULT);
-        store = new JdbcOutboxStore(database, schema, SHARDS, true);
-        store.open(CHANNELS);
-        operations = new OperationsDatabase(database, schema).as("operator");
-    }
-
     /** The first new event of an aggregate. */
     private String next(String id, long last) {
         return released.restartedAt().isPresent()
@@ -363,52 +312,11 @@ abstract class UpgradeContract {
         return publish(CHANNELS);
     }
 
-    /** Claims and acks, as a relay does, until no shard has work. */
-    private List<OutboxEvent> publish(Set<String> channels) {
-        store.open(channels);
-        List<OutboxEvent> published = new ArrayList<>();
-        for (int round = 0; !store.pending(channels).isEmpty(); round++) {
-            assertThat(round).as("rounds of claims").isLessThan(20);
-            for (ShardId shard : store.pending(channels)) {
-                try (OutboxStore.Claim claim = store.claim(shard, LIMITS).orElseThrow()) {
-                    for (OutboxStore.Claimed claimed : claim.events()) {
-                        assertThat(claimed.fault()).isEmpty();
-                        published.add(claimed.event());
-                    }
-                    claim.settle(OutboxStore.Outcome.published(claim.events()));
-                }
-            }
-        }
-        return published;
-    }
-
-    private void republishQuarantine() {
-        operations.republish(EventCriteria.in(EventState.QUARANTINED), INTENT, progress -> {});
-    }
-
     private void replay(String aggregateId) {
         operations.replay(
                 EventCriteria.in(EventState.PUBLISHED).aggregateId(aggregateId).between(Instant.EPOCH, Instant.now()),
                 INTENT,
                 progress -> {});
-    }
-
-    private List<EventInfo> find(EventState state) {
-        return operations.find(EventCriteria.in(state), 100, Optional.empty()).events();
-    }
-
-    /** Runs retention with one period for all tables, and returns what it has archived. */
-    private List<OutboxEvent> retain(Duration period) {
-        List<OutboxEvent> archived = new ArrayList<>();
-        PublishedArchive archive = events -> events.forEach(published -> archived.add(published.event()));
-        new Retention(
-                        database,
-                        schema,
-                        new RetentionPeriods(period, period, period),
-                        List.of(archive),
-                        System::nanoTime)
-                .run();
-        return archived;
     }
 
     private String receive(ReceivedEvent event) {
@@ -434,15 +342,5 @@ abstract class UpgradeContract {
 
     private Map<String, Long> counts(List<String> tables) {
         return tables.stream().collect(Collectors.toMap(table -> table, this::count));
-    }
-
-    private long count(String table) {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM outbox_" + table)) {
-            row.next();
-            return row.getLong(1);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

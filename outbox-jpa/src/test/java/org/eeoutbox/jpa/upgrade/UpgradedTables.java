@@ -1,0 +1,139 @@
+package org.eeoutbox.jpa.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.retention.Retention;
+import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.PublishedArchive;
+import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.AfterEach;
+
+/** Opens a release's data with today's store and operations. */
+abstract class UpgradedTables {
+
+    static final int SHARDS = 8;
+    static final String TEXT = "é 漢 🎉";
+    static final Intent INTENT = Intent.because("upgrade");
+    private static final OutboxStore.Limits LIMITS = new OutboxStore.Limits(100, 1_000_000, Duration.ofMinutes(1));
+
+    final String product;
+    DataSource database;
+    Connection connection;
+    Schema schema;
+    OutboxStore store;
+    OutboxOperations operations;
+
+    UpgradedTables(String product) {
+        this.product = product;
+    }
+
+    abstract DataSource emptyDatabase() throws SQLException;
+
+    /** The data of a release, on its own schema version or migrated to the latest. */
+    record Upgrade(Release release, boolean migrated) {}
+
+    void restore(ReleasedData data, Upgrade upgrade) throws SQLException {
+        database = emptyDatabase();
+        connection = database.getConnection();
+        data.restore(connection);
+        open(upgrade.migrated() ? Schema.Mode.CREATE : Schema.Mode.VALIDATE);
+        Scripts scripts = new Scripts(schema.dialect(), TableNames.DEFAULT);
+        assertThat(scripts.installed(connection))
+                .isEqualTo(upgrade.migrated() ? scripts.latest() : upgrade.release().schemaVersion);
+    }
+
+    void open(Schema.Mode mode) {
+        schema = new Schema(database, mode, TableNames.DEFAULT);
+        store = new JdbcOutboxStore(database, schema, SHARDS, true);
+        operations = new OperationsDatabase(database, schema).as("operator");
+    }
+
+    @AfterEach
+    void disconnect() throws SQLException {
+        connection.close();
+    }
+
+    /** Claims and acks, as a relay does, until no shard has work. */
+    List<OutboxEvent> publish(Set<String> channels) {
+        store.open(channels);
+        List<OutboxEvent> published = new ArrayList<>();
+        for (int round = 0; !store.pending(channels).isEmpty(); round++) {
+            assertThat(round).as("rounds of claims").isLessThan(20);
+            for (ShardId shard : store.pending(channels)) {
+                try (OutboxStore.Claim claim = store.claim(shard, LIMITS).orElseThrow()) {
+                    for (OutboxStore.Claimed claimed : claim.events()) {
+                        assertThat(claimed.fault()).isEmpty();
+                        published.add(claimed.event());
+                    }
+                    claim.settle(OutboxStore.Outcome.published(claim.events()));
+                }
+            }
+        }
+        return published;
+    }
+
+    /** The release encrypted with k1. */
+    static AesGcmProtector rotatedKeys() {
+        return AesGcmProtector.of(new SmallRyeConfigBuilder()
+                        .withDefaultValue(
+                                AesGcmProtector.KEYS_KEY, "k2:Dw4NDAsKCQgHBgUEAwIBAA==,k1:AAECAwQFBgcICQoLDA0ODw==")
+                        .build())
+                .orElseThrow();
+    }
+
+    void republishQuarantine() {
+        operations.republish(EventCriteria.in(EventState.QUARANTINED), INTENT, progress -> {});
+    }
+
+    List<EventInfo> find(EventState state) {
+        return operations.find(EventCriteria.in(state), 100, Optional.empty()).events();
+    }
+
+    /** Runs retention with one period for all tables, and returns what it has archived. */
+    List<OutboxEvent> retain(Duration period) {
+        List<OutboxEvent> archived = new ArrayList<>();
+        PublishedArchive archive = events -> events.forEach(published -> archived.add(published.event()));
+        new Retention(
+                        database,
+                        schema,
+                        new RetentionPeriods(period, period, period),
+                        List.of(archive),
+                        System::nanoTime)
+                .run();
+        return archived;
+    }
+
+    long count(String table) {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM outbox_" + table)) {
+            row.next();
+            return row.getLong(1);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
