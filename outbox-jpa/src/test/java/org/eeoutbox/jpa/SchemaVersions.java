@@ -16,6 +16,7 @@ public final class SchemaVersions {
 
     /** Removes what v3.sql and the later scripts add. */
     public static void undoThird(DataSource source, TableNames names) throws SQLException {
+        undoFifth(source, names);
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
             Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
@@ -23,14 +24,33 @@ public final class SchemaVersions {
                     ? List.of("outbox_published_lookup", "outbox_published_default_id", "outbox_published_default_agg")
                     : List.of("outbox_published_id", "outbox_published_aggregate");
             for (String index : indexes) {
-                String target = Set.of("mariadb", "mysql").contains(dialect.name())
-                        ? "`" + names.value(index) + "` ON " + dialect.text(names, "outbox_published")
-                        : names.in(index);
-                Sql.verbatim(connection).execute("DROP INDEX " + target);
+                dropIndex(connection, names, index, "outbox_published");
             }
             sql.execute("ALTER TABLE outbox_aggregate DROP COLUMN idle_sequence");
             sql.execute("ALTER TABLE outbox_aggregate DROP COLUMN idle_since");
             sql.execute("DELETE FROM outbox_schema WHERE version NOT IN (1, 2)");
         }
+    }
+
+    /** Removes what v5.sql adds. */
+    public static void undoFifth(DataSource source, TableNames names) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
+            dropIndex(connection, names, "outbox_audit_origin", "outbox_audit");
+            for (String column : List.of("copy_sequence", "origin_source", "origin_sequence")) {
+                sql.execute("ALTER TABLE outbox_audit DROP COLUMN " + column);
+            }
+            sql.execute("DELETE FROM outbox_schema WHERE version = 5");
+        }
+    }
+
+    private static void dropIndex(Connection connection, TableNames names, String index, String table)
+            throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        String target = Set.of("mariadb", "mysql").contains(dialect.name())
+                ? "`" + names.value(index) + "` ON " + dialect.text(names, table)
+                : names.in(index);
+        Sql.verbatim(connection).execute("DROP INDEX " + target);
     }
 }

@@ -35,6 +35,30 @@ public interface ConsumerSupport {
     void skip(EventMetadata event, String consumer);
 
     /**
+     * Finds out whether the inbox fails a consumer's events until their predecessors have been processed.
+     *
+     * @param consumer the name in {@code @Idempotent}
+     * @return whether it has {@code order=reject}
+     */
+    boolean rejectsGaps(String consumer);
+
+    /**
+     * Makes an event's successors wait for it, also if the inbox has seen no event of its aggregate.
+     *
+     * @param event one that has not been processed
+     * @param consumer the name in {@code @Idempotent}
+     */
+    void expect(EventMetadata event, String consumer);
+
+    /**
+     * Advances a consumer's order check past an event that is dropped, whatever is missing before it.
+     *
+     * @param event the event
+     * @param consumer the name in {@code @Idempotent}
+     */
+    void drop(EventMetadata event, String consumer);
+
+    /**
      * Counts a failure that occurred before the consumer was called.
      *
      * @param consumer the name in {@code @Idempotent}
@@ -69,7 +93,7 @@ public interface ConsumerSupport {
     /**
      * Probes the data source of the outbox's persistence unit. Blocks while its pool is exhausted.
      *
-     * @return whether it supplies a working connection
+     * @return whether it supplies a working connection to a database that is not read-only
      */
     boolean isDatabaseAvailable();
 }

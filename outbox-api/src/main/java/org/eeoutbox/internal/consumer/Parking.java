@@ -1,11 +1,15 @@
 package org.eeoutbox.internal.consumer;
 
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the events that one consumer could not process, as ordinary events of a channel of that consumer's own. A
@@ -33,27 +37,74 @@ public interface Parking {
                 : name.substring(0, OutboxMessage.MAX_CHANNEL - hash.length()) + hash;
     }
 
-    /**
-     * Finds out whether an aggregate's next event has to be parked too.
-     *
-     * @param aggregate with the consumer's channel
-     * @return whether it has an ordered event that is pending, waiting, or quarantined and not skipped
-     */
-    boolean holds(AggregateKey aggregate);
+    /** An aggregate's queue: its ordered copies that are pending, waiting, or quarantined and not skipped. */
+    enum State {
+        /** There is none. */
+        EMPTY,
+        /** It is short, and the relay is delivering it. */
+        DRAINING,
+        /** It is long, blocked or paused. */
+        HELD
+    }
 
     /**
-     * Reads the headers of an aggregate's first unpublished event.
+     * Finds out whether an aggregate's next event can be delivered directly.
      *
      * @param aggregate with the consumer's channel
-     * @return empty if there is no such event
+     * @return the state of its queue
      */
-    Map<String, String> firstHeaders(AggregateKey aggregate);
+    State state(AggregateKey aggregate);
 
     /**
-     * Commits an event behind its aggregate's earlier ones, unless it is parked already.
+     * Reads the beginning of an aggregate's queue.
+     *
+     * @param aggregate with the consumer's channel
+     * @param copies at most so many
+     * @return in the order of the queue
+     */
+    List<EventOrder> first(AggregateKey aggregate, int copies);
+
+    /**
+     * Finds out whether a queue, which is sorted, may be waiting for an event.
+     *
+     * @param aggregate with the consumer's channel
+     * @param event one of its events
+     * @return whether that precedes the queue's last copy from the same counter
+     */
+    boolean hasLater(AggregateKey aggregate, EventOrder event);
+
+    /**
+     * Looks for a copy.
+     *
+     * @param id of its row
+     * @return whether it is pending, waiting or quarantined
+     */
+    boolean contains(UUID id);
+
+    /**
+     * Checks that no operator has taken an event from its local consumers.
+     *
+     * @param row as it was claimed
+     * @return whether it is pending or waiting, with the same content
+     */
+    boolean isUnchanged(OutboxEvent row);
+
+    /**
+     * Finds out whether the inbox has to process a parked event without its predecessor.
+     *
+     * @param copy the parked event
+     * @return whether the predecessor's copy was skipped or discarded, and no earlier one is still parked
+     */
+    boolean followsSkip(OutboxEvent copy);
+
+    /**
+     * Commits a copy, behind its aggregate's earlier ones if it is ordered, unless it is parked already.
      *
      * @param id the id of its row, the same for each delivery
      * @param message with the consumer's channel
+     * @param sorted whether the copy is made unordered if the queue {@linkplain #hasLater has a later one}
+     * @param original the row that it is a copy of, which is locked meanwhile; null for a broker's message
+     * @return the copy's shard; empty if nothing was parked because the original is not {@linkplain #isUnchanged unchanged}
      */
-    void park(UUID id, OutboxMessage message);
+    Optional<ShardId> park(UUID id, OutboxMessage message, boolean sorted, @Nullable OutboxEvent original);
 }

@@ -19,6 +19,16 @@ public final class Sequences {
      * @return the previous sequence, or 0
      */
     public static long predecessor(long sequence) {
-        return sequence > LOWEST_FLOOR && sequence % SECOND == 1 ? 0 : sequence - 1;
+        return sequence == firstAboveFloor(sequence) ? 0 : sequence - 1;
+    }
+
+    /**
+     * Finds the latest sequence without a {@linkplain #predecessor predecessor}.
+     *
+     * @param sequence 1 or more
+     * @return this one or an earlier one
+     */
+    public static long firstAboveFloor(long sequence) {
+        return sequence > LOWEST_FLOOR ? sequence - (sequence - 1) % SECOND : 1;
     }
 }

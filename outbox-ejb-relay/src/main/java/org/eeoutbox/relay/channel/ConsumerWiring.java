@@ -1,7 +1,5 @@
 package org.eeoutbox.relay.channel;
 
-import static java.util.Objects.requireNonNull;
-
 import jakarta.enterprise.inject.Instance;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
@@ -46,8 +44,10 @@ public final class ConsumerWiring {
         ConfigReader reader = new ConfigReader(config);
         var defaults = new DeliveryEngine.Defaults(
                 RelaySettings.source(reader), RelaySettings.workers(reader), RelaySettings.retry(reader));
-        Parking parking = routes.parks() ? beans.select(Parking.class).get() : null;
-        return Optional.of(new DeliveryEngine(dispatcher(beans), () -> requireNonNull(parking), defaults, threads));
+        Instance<Parking> bean = beans.select(Parking.class);
+        Parking parking = routes.parks() ? bean.get() : null;
+        return Optional.of(
+                new DeliveryEngine(dispatcher(beans), parking == null ? bean::get : () -> parking, defaults, threads));
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */

@@ -87,6 +87,12 @@ public final class Dispatcher {
         return of(channel).local();
     }
 
+    /** Whether a consumer uses the inbox. */
+    public boolean isIdempotent(String channel, String consumer) {
+        return requireNonNull(of(channel).byName().get(consumer)).stream()
+                .anyMatch(each -> each.consumer().idempotentName().isPresent());
+    }
+
     /** The inbox's part of consuming. */
     public ConsumerSupport support() {
         return support;
@@ -116,8 +122,7 @@ public final class Dispatcher {
     public Optional<Failure> deliver(String channel, String consumer, Envelope received, CallObserver observer) {
         Consumers all = of(channel);
         List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
-        boolean idempotent = methods.stream()
-                .anyMatch(each -> each.consumer().idempotentName().isPresent());
+        boolean idempotent = isIdempotent(channel, consumer);
         Envelope event;
         Envelope deserialized;
         Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
+import java.util.Optional;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 
@@ -18,6 +19,10 @@ interface Attempt {
 
     /** Nothing has failed, but a consumer's earlier events are about to be delivered. Run it again after this time. */
     record Waiting(long nanos) implements Result {}
+
+    static Result result(Optional<Failure> failure) {
+        return failure.<Result>map(Failed::new).orElseGet(Done::new);
+    }
 
     /** Passes each call through the observer. */
     Result run(CallObserver observer);

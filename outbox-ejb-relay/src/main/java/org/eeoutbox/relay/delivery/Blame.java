@@ -22,6 +22,8 @@ final class Blame {
 
     private static final Set<Integer> DISK_FULL_CODES = Set.of(1021, 1114);
 
+    private static final Set<Integer> READ_ONLY_CODES = Set.of(1290, 1836);
+
     /** Temporary space is free again after the rollback, so the event's own statement may have used it up. */
     private static final Pattern TEMPORARY = Pattern.compile("pgsql_tmp|temporary file|#sql");
 
@@ -53,7 +55,13 @@ final class Blame {
                                 && (SQL_STATES
                                                 .matcher(String.valueOf(sql.getSQLState()))
                                                 .matches()
+                                        || isReadOnly(sql)
                                         || isOfPool(sql.getCause()))));
+    }
+
+    /** MariaDB and MySQL have only error codes for it. */
+    private static boolean isReadOnly(SQLException sql) {
+        return "HY000".equals(sql.getSQLState()) && READ_ONLY_CODES.contains(sql.getErrorCode());
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

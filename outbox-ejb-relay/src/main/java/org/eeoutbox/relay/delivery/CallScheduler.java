@@ -23,6 +23,7 @@ import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -214,13 +215,8 @@ final class CallScheduler {
             if (run.job.cancelled || stopped) {
                 throw new Run.Abandoned();
             }
-            Call timedOut = run.job.timedOut;
-            boolean failsHere = timedOut != null && timedOut.method().equals(call.method());
-            if (failsHere || (slowRuns > 0 && runs.stream().anyMatch(other -> other.isStuckIn(call)))) {
-                run.job.timedOut = failsHere ? null : timedOut;
-                throw new CallTimeoutException(
-                        "The call of " + call.method() + " has exceeded '" + settings.key("timeout")
-                                + "', and has ignored the interrupt. Give its client a read timeout.");
+            if (slowRuns > 0 && runs.stream().anyMatch(other -> other.isStuckIn(call))) {
+                throw stuck(call);
             }
             run.begin(call, clock.getAsLong());
         });
@@ -231,6 +227,11 @@ final class CallScheduler {
                 throw new Run.Abandoned();
             }
         };
+    }
+
+    private CallTimeoutException stuck(Call call) {
+        return new CallTimeoutException("The call of " + call.method() + " has exceeded '" + settings.key("timeout")
+                + "', and has ignored the interrupt. Give its client a read timeout.");
     }
 
     private void release(Run run, Job.Next next) {
@@ -307,9 +308,9 @@ final class CallScheduler {
                         run.interrupt("it has exceeded '" + settings.key("timeout") + "' (" + limit + ")", now));
         boolean stuck = run.ignoresInterrupt(now);
         if (stuck) {
-            // The next run fails at once where this one is stuck, and so counts the attempt and serves the others.
+            Call call = run.call().orElseThrow();
             run.abandoned = true;
-            run.job.timedOut = run.call().orElse(null);
+            run.job.task.timedOut(call.consumer(), new Failure(call.method(), stuck(call)));
             lanes.makeReady(run.job);
         }
         if (!stuck && !run.exceeds(settings.slowAfter(), now)) {

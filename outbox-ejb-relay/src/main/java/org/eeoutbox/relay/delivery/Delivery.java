@@ -1,71 +1,90 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.internal.log.LogLimiter;
-import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
-import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one event through the consumers of a channel, parks it for those that fail if the channel is set up for that, and
- * decides whose fault a failure is. The same for local and received events. Thread-safe.
+ * Takes the events of one channel through its consumers, and parks them for those that fail if the channel is set up for that.
+ * The same for local events, received events and parked copies. Thread-safe.
  */
 final class Delivery {
 
+    /** An event waits for a draining queue eight times, each twice as long: about a second in all. */
+    private static final long FIRST_WAIT_NANOS = 4_000_000;
+
+    private static final int MAX_WAITS = 8;
+
     private final String channel;
     private final Dispatcher dispatcher;
+    private final Calls calls;
     private final Supplier<Parking> parking;
-    private final BooleanSupplier stopping;
-    private final boolean parks;
+
+    /** By consumer; empty unless the channel parks. */
+    private final Map<String, Hold> holds = new LinkedHashMap<>();
+
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    Delivery(String channel, Dispatcher dispatcher, Supplier<Parking> parking, BooleanSupplier stopping) {
+    Delivery(
+            String channel,
+            Dispatcher dispatcher,
+            Calls calls,
+            Supplier<Parking> parking,
+            Consumer<ShardId> wakeRelay) {
         this.channel = channel;
         this.dispatcher = dispatcher;
+        this.calls = calls;
         this.parking = parking;
-        this.stopping = stopping;
-        this.parks = dispatcher.settings(channel).parks();
-    }
-
-    /** Each use of the result serves the consumers that have not yet processed the event or had it parked. */
-    Attempt toAll(Envelope event) {
-        Set<String> finished = ConcurrentHashMap.newKeySet();
-        return observer -> {
-            List<Failure> failures = new ArrayList<>();
+        if (dispatcher.settings(channel).parks()) {
             for (String consumer : dispatcher.consumers(channel)) {
-                if (!finished.contains(consumer)) {
-                    (parks ? deliverOrPark(consumer, event, observer) : to(consumer, event, observer))
-                            .ifPresentOrElse(failures::add, () -> finished.add(consumer));
-                }
+                holds.put(consumer, new Hold(dispatcher, channel, consumer, parking, wakeRelay));
             }
-            return result(failures.stream().findFirst());
-        };
+        }
     }
 
-    static Attempt.Result result(Optional<Failure> failure) {
-        return failure.<Attempt.Result>map(Attempt.Failed::new).orElseGet(Attempt.Done::new);
+    Attempt received(Envelope event) {
+        return new ToAll(event, null);
+    }
+
+    Attempt local(LocalRow row, String source) {
+        return new ToAll(relayed(Envelope.of(row.event(), source)), row);
+    }
+
+    Attempt parked(LocalRow copy, String consumer) {
+        return new OfCopy(copy, consumer);
+    }
+
+    private static Envelope relayed(Envelope event) {
+        return new Envelope(new RelayedEvent(event.metadata()), event.payload());
     }
 
     /** Why a parked event has to stay for another version of its consumer, if it has to. */
     Optional<String> whyUnknown(String consumer, OutboxEvent parked) {
-        return ParkedCopy.method(parked.message())
-                .filter(method -> dispatcher.settings(channel).unknownTypes() != ConsumerSettings.UnknownTypes.SKIP)
+        return Optional.ofNullable(parked.message().headers().get(ParkedCopy.METHOD))
+                .filter(method -> dispatcher.settings(channel).unknownTypes() != UnknownTypes.SKIP)
                 .filter(method -> methodFor(consumer, parked).isEmpty())
                 .map(method -> "It was parked for " + method
                         + ", and the consumer of the deployment that found it does not take it.");
@@ -74,74 +93,152 @@ final class Delivery {
     private Optional<String> methodFor(String consumer, OutboxEvent parked) {
         try {
             return dispatcher.methodFor(
-                    channel, consumer, ParkedCopy.restore(parked.message()).metadata());
+                    channel, consumer, ParkedCopy.metadata(parked.message().headers()));
         } catch (RuntimeException unreadable) {
             return Optional.of(consumer); // Its delivery fails with the cause.
         }
     }
 
-    /** A failure that is not the event's fault is {@linkplain Blame#isExcused excused}. */
-    Optional<Failure> to(String consumer, Envelope event, CallObserver observer) {
-        Optional<Failure> failure =
-                dispatcher.deliver(channel, consumer, event, observer).map(this::blame);
-        // Our database responds, but it may have just come back. A second call tells that from another one's outage.
-        return failure.filter(first -> !Blame.isExcused(first.cause()) && Blame.isConnectionFailure(first.cause()))
-                        .isPresent()
-                ? dispatcher.deliver(channel, consumer, event, observer).map(this::blame)
-                : failure;
+    private Optional<String> takenBy(String consumer, EventMetadata event) {
+        return event.attribute("type").flatMap(type -> dispatcher.methodFor(channel, consumer, event));
     }
 
-    /** A consumer may have hidden the cause of its failure, so the data source is probed. */
-    private Failure blame(Failure failure) {
-        boolean stopped = stopping.getAsBoolean();
-        if (Blame.isExcused(failure.cause())
-                || (!stopped && dispatcher.support().isDatabaseAvailable())) {
-            return failure;
-        }
-        return new Failure(
-                failure.where(),
-                new OutboxStoreException(
-                        "A consumer failed while "
-                                + (stopped ? "the application was stopping." : "the database was unavailable."),
-                        failure.cause()));
+    /** The header that says why a consumer gets a copy. */
+    private Map.Entry<String, String> purpose(String consumer, EventMetadata event) {
+        return takenBy(consumer, event)
+                .map(method -> Map.entry(ParkedCopy.METHOD, method))
+                .or(() -> holds.keySet().stream()
+                        .filter(other -> takenBy(other, event).isPresent())
+                        .findFirst()
+                        .map(other -> Map.entry(ParkedCopy.TAKEN_BY, other)))
+                .orElseGet(() -> Map.entry(ParkedCopy.UNKNOWN_TO, ParkedCopy.names(holds.keySet())));
     }
 
-    private Optional<Failure> deliverOrPark(String consumer, Envelope event, CallObserver observer) {
-        String own = Parking.channel(channel, consumer);
-        boolean held;
-        try {
-            held = isHeld(own, event.metadata());
-        } catch (RuntimeException e) {
-            return Optional.of(new Failure(consumer, e));
+    /** An attempt whose calls can time out. Its runs follow each other, apart from abandoned ones, which change nothing. */
+    private abstract class Calling implements Attempt {
+        private final Map<String, Failure> timedOut = new ConcurrentHashMap<>();
+        final @Nullable LocalRow row;
+
+        Calling(@Nullable LocalRow row) {
+            this.row = row;
         }
-        Optional<Failure> failure = held ? Optional.empty() : to(consumer, event, observer);
-        if (!held && failure.filter(each -> !Blame.isExcused(each.cause())).isEmpty()) {
-            return failure;
+
+        @Override
+        public void timedOut(String consumer, Failure failure) {
+            timedOut.put(consumer, failure);
         }
-        try {
-            UUID id = ParkedCopy.id(own, event.metadata());
-            parking.get().park(id, ParkedCopy.of(own, event, takenBy(consumer, event)));
-            if (!held) {
-                ConsumerLog.PARKED.limited(limiter, consumer, null, Call.idOf(event), channel, consumer, id, own);
+
+        Optional<Failure> call(String consumer, Envelope event, CallObserver watch) {
+            Failure reported = timedOut.remove(consumer);
+            if (reported != null) {
+                return Optional.of(calls.timedOut(channel, event, reported));
             }
-            return Optional.empty();
-        } catch (RuntimeException e) {
-            return Optional.of(new Failure(consumer, e));
+            return calls.call(channel, consumer, event, row == null ? watch : row.guard(watch));
         }
     }
 
-    /** A redelivered event from before the parked ones is not held: behind them, it would come last. */
-    private boolean isHeld(String own, EventMetadata event) {
-        return Aggregates.ordering(event)
-                .map(aggregate -> new AggregateKey(own, aggregate.type(), aggregate.id()))
-                .filter(parking.get()::holds)
-                .filter(key -> !ParkedCopy.precedes(event, parking.get().firstHeaders(key)))
-                .isPresent();
+    private final class ToAll extends Calling {
+        private final Envelope event;
+        private final Set<String> remaining = new CopyOnWriteArraySet<>(dispatcher.consumers(channel));
+        private int waits;
+
+        ToAll(Envelope event, @Nullable LocalRow row) {
+            super(row);
+            this.event = event;
+        }
+
+        @Override
+        public Result run(CallObserver watch) {
+            List<Result> failures = new ArrayList<>();
+            for (String consumer : remaining) {
+                Result result = serve(consumer, watch);
+                if (result instanceof Done) {
+                    remaining.remove(consumer);
+                } else if (result instanceof Failed) {
+                    failures.add(result);
+                }
+            }
+            if (!failures.isEmpty()) {
+                return failures.get(0);
+            }
+            return remaining.isEmpty() ? new Done() : new Waiting(FIRST_WAIT_NANOS << waits++);
+        }
+
+        private Result serve(String consumer, CallObserver watch) {
+            Hold hold = holds.get(consumer);
+            try {
+                if (row != null) {
+                    row.requireUnchanged();
+                }
+                return hold == null ? Attempt.result(call(consumer, event, watch)) : callOrPark(consumer, hold, watch);
+            } catch (RuntimeException e) {
+                return new Failed(new Failure(consumer, e));
+            }
+        }
+
+        private Result callOrPark(String consumer, Hold hold, CallObserver watch) {
+            Supplier<OutboxMessage> copy =
+                    () -> ParkedCopy.of(hold.channel(), event, purpose(consumer, event.metadata()));
+            OutboxEvent original = row == null ? null : row.event();
+            Hold.Decision decision = hold.decide(event.metadata(), copy);
+            if (decision == Hold.Decision.WAIT && waits < MAX_WAITS) {
+                return new Waiting(0);
+            }
+            switch (decision) {
+                case WAIT, PARK -> hold.park(copy.get(), original);
+                case PARKED_ALREADY -> {}
+                case CALL -> {
+                    Failure failure = call(consumer, event, watch).orElse(null);
+                    if (failure == null || Blame.isExcused(failure.cause())) {
+                        return Attempt.result(Optional.ofNullable(failure));
+                    }
+                    UUID id = hold.parkFailed(copy.get(), original);
+                    ConsumerLog.PARKED.limited(
+                            limiter, consumer, null, Call.idOf(event), channel, consumer, id, hold.channel());
+                }
+            }
+            return new Done();
+        }
+
+        @Override
+        public void skip() {
+            remaining.stream()
+                    .filter(consumer -> dispatcher.isIdempotent(channel, consumer))
+                    .filter(dispatcher.support()::rejectsGaps)
+                    .forEach(consumer -> dispatcher.support().drop(event.metadata(), consumer));
+        }
     }
 
-    private Optional<String> takenBy(String consumer, Envelope event) {
-        return event.metadata()
-                .attribute("type")
-                .flatMap(type -> dispatcher.methodFor(channel, consumer, event.metadata()));
+    private final class OfCopy extends Calling {
+        private final LocalRow copy;
+        private final String consumer;
+
+        OfCopy(LocalRow copy, String consumer) {
+            super(copy);
+            this.copy = copy;
+            this.consumer = consumer;
+        }
+
+        @Override
+        public Result run(CallObserver watch) {
+            copy.requireUnchanged();
+            OutboxMessage message = copy.event().message();
+            boolean local = dispatcher.isLocal(channel);
+            Envelope event = ParkedCopy.restore(message, parking.get().followsSkip(copy.event()));
+            handOver(message, event.metadata());
+            return Attempt.result(call(consumer, local ? relayed(event) : event, watch));
+        }
+
+        /** A consumer that was added for an unknown type has no copy of its own, so it gets one now. */
+        private void handOver(OutboxMessage message, EventMetadata event) {
+            boolean failsUnknown = dispatcher.settings(channel).unknownTypes() == UnknownTypes.FAIL;
+            holds.forEach((other, hold) -> {
+                if (!other.equals(consumer) && ParkedCopy.mayBeOwedTo(message, other, failsUnknown)) {
+                    takenBy(other, event)
+                            .ifPresent(method ->
+                                    hold.park(ParkedCopy.forAnother(message, hold.channel(), method), copy.event()));
+                }
+            });
+        }
     }
 }

@@ -3,9 +3,7 @@ package org.eeoutbox.relay.delivery;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
@@ -25,6 +22,7 @@ import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,19 +46,20 @@ public final class DeliveryEngine {
     private final Map<String, Delivery> deliveries = new HashMap<>();
     private final Map<String, LocalDestination> destinations = new HashMap<>();
     private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
-    private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
+    private final Calls calls;
     private volatile boolean stopping;
 
-    /** The parking is asked for only on channels with {@code on-failure=quarantine}. */
+    /** The parking is asked for on channels with {@code on-failure=quarantine}, and when a local call outlasts its claim. */
     public DeliveryEngine(Dispatcher dispatcher, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
         this.dispatcher = dispatcher;
         this.defaults = defaults;
+        this.calls = new Calls(dispatcher, () -> stopping);
         for (String channel : dispatcher.channels()) {
             ConsumerSettings settings = dispatcher.settings(channel);
             int concurrency =
                     settings.concurrency().orElse(dispatcher.isLocal(channel) ? defaults.localConcurrency() : 1);
             CallScheduler scheduler = new CallScheduler(settings, concurrency, threads, System::nanoTime);
-            Delivery delivery = new Delivery(channel, dispatcher, parking, () -> stopping);
+            Delivery delivery = new Delivery(channel, dispatcher, calls, parking, this::parked);
             schedulers.put(channel, scheduler);
             deliveries.put(channel, delivery);
             if (dispatcher.isLocal(channel)) {
@@ -69,7 +68,8 @@ public final class DeliveryEngine {
                         new LocalDestination(
                                 channel,
                                 scheduler,
-                                event -> withObservers(delivery.toAll(Envelope.of(event, defaults.source()))),
+                                parking,
+                                row -> delivery.local(row, defaults.source()),
                                 dispatcher::whyUnknown));
             }
             for (String consumer : settings.parks() ? dispatcher.consumers(channel) : List.<String>of()) {
@@ -79,8 +79,8 @@ public final class DeliveryEngine {
                         new LocalDestination(
                                 parked,
                                 scheduler,
-                                event -> watch -> Delivery.result(
-                                        delivery.to(consumer, ParkedCopy.restore(event), observed(watch))),
+                                parking,
+                                row -> delivery.parked(row, consumer),
                                 event -> delivery.whyUnknown(consumer, event)));
             }
         }
@@ -88,32 +88,11 @@ public final class DeliveryEngine {
 
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
     public void observe(CallObserver observer) {
-        observers.add(observer);
+        calls.observe(observer);
     }
 
-    private Attempt withObservers(Attempt attempt) {
-        return watch -> attempt.run(observed(watch));
-    }
-
-    /** The scheduler's watch comes first, since it may refuse the call, and ends last, since it may unwind the thread. */
-    private CallObserver observed(CallObserver watch) {
-        return call -> {
-            CallObserver.Ending watched = watch.started(call);
-            Deque<CallObserver.Ending> endings = new ArrayDeque<>();
-            observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
-            return failure -> {
-                endings.forEach(ending -> quietly(() -> ending.ended(failure)));
-                watched.ended(failure);
-            };
-        };
-    }
-
-    private static void quietly(Runnable observation) {
-        try {
-            observation.run();
-        } catch (RuntimeException | LinkageError e) {
-            // An observer has no say in the delivery.
-        }
+    private void parked(ShardId shard) {
+        requireNonNull(destinations.get(shard.channel())).stored(shard);
     }
 
     /** Adds local channels and those of parked events to the publisher of the other channels. */
@@ -133,9 +112,7 @@ public final class DeliveryEngine {
             Function<Message<?>, @Nullable Assignment> assignments) {
         Delivery delivery = requireNonNull(deliveries.get(channel));
         var consumers = new ChannelSubscriber.Consumers(
-                dispatcher.support()::read,
-                event -> withObservers(delivery.toAll(event)),
-                () -> dispatcher.reportFailure(channel));
+                dispatcher.support()::read, delivery::received, () -> dispatcher.reportFailure(channel));
         var subscriber = new ChannelSubscriber(
                 dispatcher.settings(channel),
                 defaults.retry(),

@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.concurrent.CompletionStage;
-import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ final class Job {
         /** Passes each call through the observer, and does not throw otherwise. */
         Next run(CallObserver watch);
 
-        /** The run is stuck in a call and has been abandoned; the next one follows at once. Must not block. */
+        /** A call is stuck and has failed. Another thread runs the task again for what remains to be done. Must not block. */
         default void timedOut(String consumer, Failure failure) {}
     }
 
@@ -47,10 +46,6 @@ final class Job {
     final Task task;
     long dueAt;
     boolean cancelled;
-
-    /** The call that an abandoned run was stuck in. The next run fails there instead of calling again. */
-    @Nullable
-    Call timedOut;
 
     Job(CallScheduler.Source source, Object lane, Task task) {
         this.source = source;

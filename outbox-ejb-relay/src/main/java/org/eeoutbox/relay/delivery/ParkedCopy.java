@@ -4,21 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 import org.eeoutbox.spi.Utf8;
 
@@ -36,7 +33,16 @@ final class ParkedCopy {
     private static final String OWN = "outbox.";
     private static final String ESCAPED_HEADER = OWN + "header.";
     private static final String ESCAPED_ATTRIBUTE = OWN + "attribute.";
-    private static final String METHOD = OWN + "method";
+
+    /** The consumer's method that takes the event. */
+    static final String METHOD = OWN + "method";
+
+    /** Another consumer that takes the event. The copy only keeps its aggregate's order. */
+    static final String TAKEN_BY = OWN + "taken-by";
+
+    /** The {@link #names} of the channel's consumers, none of which takes the event. */
+    static final String UNKNOWN_TO = OWN + "unknown-to";
+
     private static final String CONTENT_TYPE = "content-type";
     private static final String DATA_CONTENT_TYPE = "datacontenttype";
     private static final String NO_CONTENT_TYPE = "application/octet-stream";
@@ -46,25 +52,12 @@ final class ParkedCopy {
 
     private ParkedCopy() {}
 
-    /** The same for each delivery of an event to one consumer, so that it is parked once. */
-    static UUID id(String channel, EventMetadata event) {
-        Optional<String> identity = event.attribute("id")
-                .map(id -> event.attribute("source").orElse("") + '\n' + id)
-                .or(() -> event.header("JMSMessageID"))
-                .or(() ->
-                        event instanceof BrokerRecord record && record.details().containsKey("offset")
-                                ? Optional.of(new TreeMap<>(record.details()).toString())
-                                : Optional.empty());
-        return identity.map(text -> UUID.nameUUIDFromBytes((channel + '\n' + text).getBytes(UTF_8)))
-                .orElseGet(UUID::randomUUID);
-    }
-
     /**
      * Throws an {@link OutboxMessageException} if the event cannot be stored whole.
      *
-     * @param method the one that takes the event; empty if it is parked only to keep its aggregate's order
+     * @param purpose the header {@link #METHOD}, {@link #TAKEN_BY} or {@link #UNKNOWN_TO}
      */
-    static OutboxMessage of(String channel, Envelope event, Optional<String> method) {
+    static OutboxMessage of(String channel, Envelope event, Map.Entry<String, String> purpose) {
         EventMetadata metadata = event.metadata();
         Aggregate aggregate = Aggregates.of(metadata).orElse(new Aggregate("record", "without key"));
         Map<String, String> attributes = new TreeMap<>(metadata.attributes());
@@ -88,7 +81,7 @@ final class ParkedCopy {
                         .orElse(1));
         write(message, attributes, PLAIN_ATTRIBUTE, ATTRIBUTE, ESCAPED_ATTRIBUTE);
         write(message, headers, PLAIN_HEADER, "", ESCAPED_HEADER);
-        method.ifPresent(name -> message.header(METHOD, name));
+        message.header(purpose.getKey(), purpose.getValue());
         if (metadata instanceof BrokerRecord record) {
             record.details().forEach((name, value) -> message.header(OWN + name, encodable(value)));
         }
@@ -102,26 +95,26 @@ final class ParkedCopy {
         return (Aggregates.ordering(metadata).isPresent() ? message : message.unordered()).build();
     }
 
-    static Optional<String> method(OutboxMessage copy) {
-        return Optional.ofNullable(copy.headers().get(METHOD));
+    static String names(Collection<String> consumers) {
+        return consumers.stream().map(name -> URLEncoder.encode(name, UTF_8)).collect(Collectors.joining(","));
     }
 
-    /** Whether an event is known to come before a parked one of its aggregate: by its place in Kafka, or else by its sequence. */
-    static boolean precedes(EventMetadata event, Map<String, String> parked) {
-        Map<String, String> details = event instanceof BrokerRecord record ? record.details() : Map.of();
-        if (details.containsKey("offset")) {
-            return isLess(details, parked, OWN, "offset", "topic", "partition");
+    /**
+     * Whether a consumer may have been added for a copy's type. A copy from an earlier release does not say if some other
+     * consumer took its event, which is in doubt only where unknown types fail.
+     */
+    static boolean mayBeOwedTo(OutboxMessage copy, String consumer, boolean unknownTypesFail) {
+        Map<String, String> headers = copy.headers();
+        if (headers.containsKey(METHOD) || headers.containsKey(TAKEN_BY)) {
+            return false;
         }
-        return isLess(event.attributes(), parked, ATTRIBUTE, "sequence", "source", "channel");
+        String others = headers.get(UNKNOWN_TO);
+        return others == null ? unknownTypesFail : !List.of(others.split(",")).contains(names(List.of(consumer)));
     }
 
-    private static boolean isLess(
-            Map<String, String> own, Map<String, String> parked, String prefix, String number, String... scope) {
-        String mine = own.getOrDefault(number, "");
-        String theirs = parked.getOrDefault(prefix + number, "");
-        return Stream.of(scope).allMatch(name -> Objects.equals(own.get(name), parked.get(prefix + name)))
-                && Stream.of(mine, theirs).allMatch(text -> text.matches("[0-9]{1,18}"))
-                && Long.parseLong(mine) < Long.parseLong(theirs);
+    /** The same copy for another consumer, whose method takes it. */
+    static OutboxMessage forAnother(OutboxMessage copy, String channel, String method) {
+        return copy.toBuilder().channel(channel).header(METHOD, method).build();
     }
 
     private static void write(
@@ -147,22 +140,28 @@ final class ParkedCopy {
         return Utf8.canEncode(text) ? text : new String(text.getBytes(UTF_8), UTF_8);
     }
 
-    /** After an operator's skip or discard the event names no predecessor, since the inbox would wait for it. */
-    static Envelope restore(OutboxEvent row) {
-        long sequence = row.sequence().orElse(1);
-        long previous = row.previousSequence().orElse(0);
-        return restore(row.message(), previous != Sequences.predecessor(sequence) && previous < sequence - 1);
+    /**
+     * The event as it was received, with an operator's repairs.
+     *
+     * @param followsSkip whether it names no predecessor, since the inbox would wait for that one in vain
+     */
+    static Envelope restore(OutboxMessage copy, boolean followsSkip) {
+        Map<String, String> stored = new HashMap<>(copy.headers());
+        if (followsSkip) {
+            stored.remove(ATTRIBUTE + "previoussequence");
+        }
+        return new Envelope(metadata(stored, copy.contentType()), copy.payload().orElse(null));
     }
 
-    /** The event as it was received, with an operator's repairs. */
-    static Envelope restore(OutboxMessage message) {
-        return restore(message, false);
+    /** Without the content type. */
+    static EventMetadata metadata(Map<String, String> stored) {
+        return metadata(stored, NO_CONTENT_TYPE);
     }
 
-    private static Envelope restore(OutboxMessage message, boolean afterSkip) {
+    private static EventMetadata metadata(Map<String, String> stored, String contentType) {
         Map<String, String> attributes = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
-        message.headers().forEach((name, value) -> {
+        stored.forEach((name, value) -> {
             int split = value.indexOf('=');
             if ((name.startsWith(ESCAPED_HEADER) || name.startsWith(ESCAPED_ATTRIBUTE)) && split >= 0) {
                 (name.startsWith(ESCAPED_HEADER) ? headers : attributes)
@@ -173,14 +172,10 @@ final class ParkedCopy {
                 headers.put(name, value);
             }
         });
-        if (afterSkip) {
-            attributes.remove("previoussequence");
+        if (!contentType.equals(NO_CONTENT_TYPE)) {
+            attributes.put(DATA_CONTENT_TYPE, contentType);
+            headers.putIfAbsent(CONTENT_TYPE, contentType);
         }
-        if (!message.contentType().equals(NO_CONTENT_TYPE)) {
-            attributes.put(DATA_CONTENT_TYPE, message.contentType());
-            headers.putIfAbsent(CONTENT_TYPE, message.contentType());
-        }
-        return new Envelope(
-                EventMetadata.of(attributes, headers), message.payload().orElse(null));
+        return EventMetadata.of(attributes, headers);
     }
 }

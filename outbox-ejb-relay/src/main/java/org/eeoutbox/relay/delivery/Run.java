@@ -15,7 +15,7 @@ final class Run {
     /** How long an interrupted call gets to return before its event goes on without it. */
     private static final long ABANDON_NANOS = 1_000_000_000;
 
-    /** Unwinds a run that must have no further effect: its job is cancelled, or has been run again by another thread. */
+    /** Unwinds a run that must have no further effect: its event was taken from it, or another thread has its job. */
     static final class Abandoned extends Error {
 
         private static final long serialVersionUID = 1L;

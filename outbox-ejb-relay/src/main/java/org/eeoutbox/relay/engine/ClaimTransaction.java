@@ -43,6 +43,7 @@ final class ClaimTransaction implements AutoCloseable {
     void settle(Predicate<Batch> which) {
         for (Batch batch : batches) {
             if (open.containsKey(batch) && which.test(batch)) {
+                reservations.claimEnds(batch);
                 settledRows.put(batch, batch.settleIn(open.remove(batch), reservations.atEndOfClaim(batch)));
                 if (open.isEmpty()) {
                     settledRows.forEach((each, found) -> each.settled(found, relay.listeners()));
@@ -72,6 +73,7 @@ final class ClaimTransaction implements AutoCloseable {
     @Override
     public void close() {
         batches.forEach(batch -> batch.endClaim(relay.clock().getAsLong()));
+        open.keySet().forEach(reservations::claimEnds);
         RuntimeException failure = null;
         for (Claim claim : open.values()) {
             try {

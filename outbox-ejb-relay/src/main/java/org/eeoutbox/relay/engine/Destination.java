@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
 /** What the engine has to know about the receiver of one channel's events. The defaults describe a broker. Thread-safe. */
@@ -42,6 +44,12 @@ public interface Destination {
     default String progress(OutboxEvent event) {
         return "";
     }
+
+    /** The claim of a tracked send is about to end, after which operators can change or remove its event. */
+    default void claimEnds(OutboxEvent event) {}
+
+    /** Registers what to run, on any thread, when the destination has itself committed events to its channel. */
+    default void onStored(Consumer<ShardId> wake) {}
 
     /** Stops a tracked send, because an operator or another node has taken its event. */
     default void cancel(OutboxEvent event) {}

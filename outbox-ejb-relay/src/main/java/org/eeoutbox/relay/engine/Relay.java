@@ -94,6 +94,7 @@ public final class Relay {
             Channel channel = new Channel(
                     name, publisher.destination(name), config.policy(name).maxRate(), backoff, listeners);
             this.channels.put(name, channel);
+            channel.destination().onStored(shard -> wake(Set.of(shard)));
             for (int i = 0; i < config.workers(); i++) {
                 posts.add(new Post(new Worker(channel, context, runtime)));
             }

@@ -32,6 +32,13 @@ final class Reservations {
         this.term = relay.config().maxHold().multipliedBy(2).plus(MARGIN);
     }
 
+    /** Call it before the claim's transaction ends, with a commit or without. */
+    void claimEnds(Batch batch) {
+        if (destination.tracksSends()) {
+            batch.sendsInFlight().forEach(send -> destination.claimEnds(send.event));
+        }
+    }
+
     /** What to settle together with the outcome when a claim ends. */
     List<Failed> atEndOfClaim(Batch batch) {
         return enabled

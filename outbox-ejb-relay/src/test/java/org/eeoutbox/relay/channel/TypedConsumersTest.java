@@ -179,6 +179,17 @@ class TypedConsumersTest {
         public void skip(EventMetadata event, String consumer) {}
 
         @Override
+        public boolean rejectsGaps(String consumer) {
+            return false;
+        }
+
+        @Override
+        public void expect(EventMetadata event, String consumer) {}
+
+        @Override
+        public void drop(EventMetadata event, String consumer) {}
+
+        @Override
         public void failed(String consumer) {}
 
         @Override

@@ -1,18 +1,17 @@
 package org.eeoutbox.relay.delivery;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.junit.jupiter.api.Test;
 
 class ParkedCopyTest {
+
+    private static final Map.Entry<String, String> METHOD = Map.entry(ParkedCopy.METHOD, "shop.Billing.on");
 
     private static Envelope event(Map<String, String> attributes, Map<String, String> headers) {
         return new Envelope(EventMetadata.of(attributes, headers), new byte[] {0, -1, 7});
@@ -37,10 +36,13 @@ class ParkedCopyTest {
                 "a");
 
         Envelope restored =
-                ParkedCopy.restore(ParkedCopy.of("orders@billing", event(attributes, headers), Optional.empty()));
+                ParkedCopy.restore(ParkedCopy.of("orders@billing", event(attributes, headers), METHOD), false);
 
         assertThat(restored.metadata().attributes()).isEqualTo(attributes);
-        assertThat(restored.metadata().headers()).isEqualTo(headers);
+        assertThat(restored.metadata().headers())
+                .containsAllEntriesOf(headers)
+                .contains(METHOD)
+                .hasSize(headers.size() + 1);
         assertThat((byte[]) restored.payload()).containsExactly(0, -1, 7);
     }
 
@@ -63,7 +65,7 @@ class ParkedCopyTest {
                         "text/plain"),
                 Map.of("tenant", "a", "x y", "z", "ce_id", "1"));
 
-        assertThat(ParkedCopy.of("orders@billing", event, Optional.of("shop.Billing.on")))
+        assertThat(ParkedCopy.of("orders@billing", event, METHOD))
                 .isEqualTo(OutboxMessage.about("order", "7")
                         .channel("orders@billing")
                         .type("paid")
@@ -78,13 +80,11 @@ class ParkedCopyTest {
                         .header("tenant", "a")
                         .header("outbox.header.1", "x+y=z")
                         .build());
-        assertThat(ParkedCopy.id("orders@billing", event.metadata()))
-                .isEqualTo(UUID.nameUUIDFromBytes("orders@billing\n/shop\n1".getBytes(UTF_8)));
     }
 
     @Test
     void aRecordWithoutAKeyHoldsNothingBack() {
-        assertThat(ParkedCopy.of("in@billing", event(Map.of(), Map.of()), Optional.empty())
+        assertThat(ParkedCopy.of("in@billing", event(Map.of(), Map.of()), METHOD)
                         .ordered())
                 .isFalse();
     }
@@ -93,7 +93,6 @@ class ParkedCopyTest {
     void whatDoesNotFitIsRefusedRatherThanCut() {
         Envelope large = event(Map.of(), Map.of("large", "x".repeat(OutboxMessage.MAX_HEADERS)));
 
-        assertThatThrownBy(() -> ParkedCopy.of("in@billing", large, Optional.empty()))
-                .hasMessageContaining("the limit is 65536");
+        assertThatThrownBy(() -> ParkedCopy.of("in@billing", large, METHOD)).hasMessageContaining("the limit is 65536");
     }
 }

@@ -5,31 +5,33 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
-import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.ClaimedRow;
+import org.eeoutbox.jpa.store.ParkedQueue;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.SkippedCopies;
 import org.eeoutbox.jpa.store.Transitions;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Parks events with capture's own statements, so that they are numbered and ordered like any others. Thread-safe. */
 @NullMarked
 public final class JdbcParking implements Parking {
-
-    private static final String AGGREGATE = " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ?";
 
     private static final String EXISTS =
             "SELECT 1 FROM outbox_event WHERE id = ? UNION ALL SELECT 1 FROM outbox_waiting"
@@ -46,35 +48,38 @@ public final class JdbcParking implements Parking {
         this.shards = shards;
     }
 
-    /** Ordered events that wait are always behind a block, so outbox_waiting need not be read. */
     @Override
-    public boolean holds(AggregateKey key) {
-        // One statement, so that a row which moves between the tables is seen in one of them.
-        String query = "SELECT 1 FROM outbox_blocked" + AGGREGATE + " AND held = "
-                + schema.dialect().literal(true)
-                + " UNION ALL SELECT 1 FROM outbox_schema WHERE version = 1 AND EXISTS (SELECT 1 FROM outbox_event"
-                + AGGREGATE + " AND shard = ? AND sequence IS NOT NULL)";
-        int shard = PendingEvent.shard(key.type(), key.id(), shards);
-        return read(sql ->
-                sql.exists(query, key.channel(), key.type(), key.id(), key.channel(), key.type(), key.id(), shard));
+    public State state(AggregateKey key) {
+        return read(sql -> queue(sql, key).state());
     }
 
     @Override
-    public Map<String, String> firstHeaders(AggregateKey key) {
-        String first = " ORDER BY position" + schema.dialect().limit(1);
-        String query = Stream.of(
-                        "outbox_event" + AGGREGATE + " AND shard = ?",
-                        "outbox_waiting" + AGGREGATE,
-                        "outbox_quarantine" + AGGREGATE)
-                .map(rows -> "(SELECT position, headers FROM " + rows + " AND sequence IS NOT NULL" + first + ")")
-                .collect(Collectors.joining(" UNION ALL ", "", first));
-        List<Object> aggregate = List.of(key.channel(), key.type(), key.id());
-        Object[] parameters = Stream.of(
-                        aggregate, List.of(PendingEvent.shard(key.type(), key.id(), shards)), aggregate, aggregate)
-                .flatMap(List::stream)
-                .toArray();
-        return read(sql -> sql.first(row -> Headers.fromColumn(row.getString(2)), query, parameters))
-                .orElse(Map.of());
+    public List<EventOrder> first(AggregateKey key, int copies) {
+        return read(sql -> queue(sql, key).first(copies));
+    }
+
+    @Override
+    public boolean hasLater(AggregateKey key, EventOrder event) {
+        return read(sql -> queue(sql, key).hasLater(event));
+    }
+
+    private ParkedQueue queue(Sql sql, AggregateKey key) {
+        return new ParkedQueue(sql, key, PendingEvent.shard(key.type(), key.id(), shards));
+    }
+
+    @Override
+    public boolean contains(UUID id) {
+        return read(sql -> sql.exists(EXISTS, id, id, id));
+    }
+
+    @Override
+    public boolean isUnchanged(OutboxEvent row) {
+        return read(sql -> new ClaimedRow(sql, schema.dialect(), row).isUnchanged());
+    }
+
+    @Override
+    public boolean followsSkip(OutboxEvent copy) {
+        return read(sql -> new SkippedCopies(sql, copy).excusePredecessor());
     }
 
     private <T> T read(LocalTransaction.Work<T> query) {
@@ -87,24 +92,30 @@ public final class JdbcParking implements Parking {
     }
 
     @Override
-    public void park(UUID id, OutboxMessage message) {
+    public Optional<ShardId> park(UUID id, OutboxMessage message, boolean sorted, @Nullable OutboxEvent original) {
         String channel = message.channel().orElseThrow();
         ShardId shard =
                 new ShardId(channel, PendingEvent.shard(message.aggregateType(), message.aggregateId(), shards));
-        PendingEvent event = new PendingEvent(id, message, Instant.now(), shard, message.headers());
+        AggregateKey key = new AggregateKey(channel, message.aggregateType(), message.aggregateId());
         Counter lock = message.ordered()
                 ? new Counter(channel, message.aggregateType(), message.aggregateId(), 0)
                 : new Counter(channel, "-", "-", 0);
         try {
-            LocalTransaction.run(dataSource, schema.context(), Transitions.IDLE_TIMEOUT, sql -> {
+            return LocalTransaction.run(dataSource, schema.context(), Transitions.IDLE_TIMEOUT, sql -> {
+                if (original != null && !new ClaimedRow(sql, schema.dialect(), original).lockIfUnchanged()) {
+                    return Optional.empty();
+                }
                 TransactionSql capture = new TransactionSql.ByConnection(sql.connection());
                 // Two nodes may have the event during a rebalance; the counter's lock lets only one insert it.
                 schema.dialect().advanceCounters(schema.captureContext().through(capture), List.of(lock));
                 if (!sql.exists(EXISTS, id, id, id)) {
-                    new EventWriter(capture, schema).write(List.of(event));
+                    boolean late = sorted && queue(sql, key).hasLater(new EventOrder(message.headers()));
+                    OutboxMessage copy = late ? message.toBuilder().unordered().build() : message;
+                    new EventWriter(capture, schema)
+                            .write(List.of(new PendingEvent(id, copy, Instant.now(), shard, copy.headers())));
                 }
                 schema.dialect().makeDurable(sql);
-                return true;
+                return Optional.of(shard);
             });
         } catch (SQLException | PersistenceException | OutboxCaptureException e) {
             throw new OutboxStoreException("Cannot park an event on the channel '" + channel + "'. See the cause.", e);

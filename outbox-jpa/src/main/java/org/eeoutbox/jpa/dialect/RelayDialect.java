@@ -41,6 +41,16 @@ public interface RelayDialect {
         return sql.exists(sql.syntax().selectForUpdate(row), parameters);
     }
 
+    /** Whether the session has the privilege to {@link #lock} rows of outbox_event. */
+    default boolean mayLockPendingEvents(Sql sql) throws SQLException {
+        return true;
+    }
+
+    /** Whether the server refuses this session's writes, as a standby does. */
+    default boolean isReadOnly(Sql sql) throws SQLException {
+        return sql.connection().isReadOnly();
+    }
+
     /** Applies a claim's settings to a transaction that settles without a claim. */
     default void prepareSettlement(Sql sql, Duration idleTimeout) throws SQLException {}
 

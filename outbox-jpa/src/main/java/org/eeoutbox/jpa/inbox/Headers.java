@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,9 @@ final class Headers {
             return Optional.of(event);
         }
         if (carrier instanceof EventMetadata event) {
-            return ReceivedEvent.ofCloudEvent(name -> event.attribute(name).orElse(null));
+            return ReceivedEvent.ofCloudEvent(name -> event instanceof RelayedEvent && name.equals("previoussequence")
+                    ? null
+                    : event.attribute(name).orElse(null));
         }
         HeaderReader reader = reader(carrier.getClass());
         return prefix(carrier)

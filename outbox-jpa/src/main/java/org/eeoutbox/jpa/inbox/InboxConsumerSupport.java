@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
+import java.util.function.BiConsumer;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.jpa.capture.FiredTypes;
@@ -57,6 +60,29 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public void skip(EventMetadata event, String consumer) {
         Headers.read(event).ifPresent(received -> inbox.skip(received, consumer));
+    }
+
+    @Override
+    public boolean rejectsGaps(String consumer) {
+        return inbox.rejectsGaps(consumer);
+    }
+
+    @Override
+    public void expect(EventMetadata event, String consumer) {
+        note(event, consumer, InboxTable::miss);
+    }
+
+    @Override
+    public void drop(EventMetadata event, String consumer) {
+        note(event, consumer, (table, position) -> table.advance(position, position.sequence()));
+    }
+
+    private void note(EventMetadata event, String consumer, BiConsumer<InboxTable, ReceivedEvent.Position> what) {
+        try {
+            Headers.read(event).ifPresent(received -> inbox.note(received, consumer, what));
+        } catch (OutboxMessageException invalidId) {
+            // The inbox can never process such an event.
+        }
     }
 
     @Override

@@ -97,6 +97,20 @@ public class TransactionalInbox implements Inbox {
         });
     }
 
+    boolean rejectsGaps(String consumer) {
+        return settings.order(consumer).rejects(Arrival.GAP);
+    }
+
+    /** Changes the order check of an event's aggregate in a transaction of its own, unless the order is ignored. */
+    void note(ReceivedEvent event, String consumer, BiConsumer<InboxTable, Position> what) {
+        event.position()
+                .filter(position -> settings.order(consumer) != OrderPolicy.IGNORE)
+                .ifPresent(position -> ownTransaction.call(() -> {
+                    what.accept(table(consumer), position);
+                    return null;
+                }));
+    }
+
     private void report(ReceivedEvent event, String consumer, Arrival arrival) {
         if (settings.order(consumer).expects(arrival)) {
             deliveries.add(consumer, Kind.GAP);
@@ -132,13 +146,7 @@ public class TransactionalInbox implements Inbox {
     /** In a transaction of its own, since that of the delivery was rolled back. */
     private void note(Delivery<?> delivery, Throwable reason, BiConsumer<InboxTable, Position> what) {
         try {
-            delivery.event()
-                    .position()
-                    .filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE)
-                    .ifPresent(position -> ownTransaction.call(() -> {
-                        what.accept(table(delivery.consumer()), position);
-                        return null;
-                    }));
+            note(delivery.event(), delivery.consumer(), what);
         } catch (RuntimeException e) {
             reason.addSuppressed(e);
         }

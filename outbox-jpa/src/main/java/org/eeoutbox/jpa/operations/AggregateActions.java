@@ -59,8 +59,13 @@ final class AggregateActions {
                     "The aggregate " + aggregate + " is blocked by event " + id + ", not by " + event + ".");
         }
         ShardId shard = Blocks.shard(session.sql(), aggregate).orElseThrow();
+        Optional<Row> row = Finder.live(session.sql(), id);
+        Optional<SkippedCopy> copy = row.isEmpty()
+                ? Optional.empty()
+                : new ParkedCopies(session.sql()).skipped(row.get().info());
         String freed = session.transitions(shard).skip(aggregate, id).describe();
-        return done(aggregate, id, "Event " + id + " was skipped and is quarantined; events unblocked: " + freed + ".");
+        return done(aggregate, id, "Event " + id + " was skipped and is quarantined; events unblocked: " + freed + ".")
+                .skipping(copy);
     }
 
     private static Decision standsAtNothing(AggregateKey aggregate) {

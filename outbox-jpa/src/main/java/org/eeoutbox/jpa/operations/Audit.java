@@ -2,6 +2,8 @@ package org.eeoutbox.jpa.operations;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -16,9 +18,8 @@ final class Audit {
 
     private static final String DISCARDED = " discarded it at ";
 
-    private static final String INSERT = "INSERT INTO outbox_audit"
-            + " (id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail)"
-            + " VALUES (?, CURRENT_TIMESTAMP, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String COLUMNS =
+            "id, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail";
 
     private final String actor;
 
@@ -44,23 +45,36 @@ final class Audit {
         return at < 0 ? detail.length() : Math.max(at, detail.indexOf('(', at));
     }
 
+    void decided(Sql sql, String action, Intent intent, Decision decision) throws SQLException {
+        AggregateKey key = decision.aggregate();
+        if (decision.skipped().isEmpty()) {
+            about(sql, action, intent, key, decision.eventId(), decision.detail());
+            return;
+        }
+        List<Object> values = new ArrayList<>(List.of(
+                action, intent.reason(), key.channel(), key.type(), key.id(), decision.eventId(), decision.detail()));
+        values.addAll(decision.skipped().get().values());
+        insert(sql, COLUMNS + ", " + SkippedCopy.COLUMNS, values.toArray());
+    }
+
     void about(Sql sql, String action, Intent intent, AggregateKey aggregate, UUID eventId, String detail)
             throws SQLException {
         String channel = aggregate == null ? null : aggregate.channel();
         String type = aggregate == null ? null : aggregate.type();
         String id = aggregate == null ? null : aggregate.id();
-        insert(sql, action, intent.reason(), channel, type, id, eventId, detail);
+        insert(sql, COLUMNS, action, intent.reason(), channel, type, id, eventId, detail);
     }
 
     void aboutChannel(Sql sql, String action, Intent intent, String channel, String detail) throws SQLException {
-        insert(sql, action, intent.reason(), channel, null, null, null, detail);
+        insert(sql, COLUMNS, action, intent.reason(), channel, null, null, null, detail);
     }
 
-    /** Takes the columns that follow the actor. */
-    private void insert(Sql sql, Object... columns) throws SQLException {
+    /** Takes the values that follow the actor. */
+    private void insert(Sql sql, String columns, Object... values) throws SQLException {
         sql.update(
-                INSERT,
-                Stream.concat(Stream.of(UuidCreator.getTimeOrderedEpoch(), actor), Stream.of(columns))
+                "INSERT INTO outbox_audit (at, " + columns + ") VALUES (CURRENT_TIMESTAMP, "
+                        + Sql.repeat("?", 2 + values.length) + ")",
+                Stream.concat(Stream.of(UuidCreator.getTimeOrderedEpoch(), actor), Stream.of(values))
                         .toArray());
     }
 }

@@ -93,7 +93,7 @@ final class Bulk {
             }
             Decision decision = action.decide(session, unchanged.get());
             counted.done(1);
-            audit.about(session.sql(), name, intent, decision.aggregate(), decision.eventId(), decision.detail());
+            audit.decided(session.sql(), name, intent, decision);
         }
         return counted.outcome();
     }

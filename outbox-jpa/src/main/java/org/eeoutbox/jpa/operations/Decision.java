@@ -1,14 +1,23 @@
 package org.eeoutbox.jpa.operations;
 
+import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Outcome;
 
 /** What was decided about one event or aggregate, for the answer and for the audit. The subjects may be null. */
-record Decision(boolean done, String explanation, AggregateKey aggregate, UUID eventId) {
+record Decision(boolean done, String explanation, AggregateKey aggregate, UUID eventId, Optional<SkippedCopy> skipped) {
 
     /** How the audit begins what was refused. */
     static final String NOTHING_DONE = "Nothing was done. ";
+
+    Decision(boolean done, String explanation, AggregateKey aggregate, UUID eventId) {
+        this(done, explanation, aggregate, eventId, Optional.empty());
+    }
+
+    Decision skipping(Optional<SkippedCopy> copy) {
+        return new Decision(done, explanation, aggregate, eventId, copy);
+    }
 
     Outcome outcome() {
         return new Outcome(done, explanation);

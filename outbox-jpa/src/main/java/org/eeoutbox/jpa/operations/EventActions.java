@@ -82,16 +82,18 @@ final class EventActions {
         UUID id = event.id();
         boolean heldAt = event.sequence().isPresent() && Blocks.isHeldAt(session.sql(), event.aggregate(), id);
         Transitions transitions = session.transitions(row.shardId());
+        Optional<SkippedCopy> copy = new ParkedCopies(session.sql()).skipped(event);
         transitions.discard(id, event.state());
         Unblocked freed = heldAt ? transitions.skip(event.aggregate(), id) : Unblocked.NONE;
         return done(
-                row,
-                "Event " + id + " of type " + event.type()
-                        + (event.sequence().isPresent()
-                                ? " with sequence " + event.sequence().getAsLong()
-                                : "")
-                        + " is deleted and will not be sent"
-                        + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : "."));
+                        row,
+                        "Event " + id + " of type " + event.type()
+                                + (event.sequence().isPresent()
+                                        ? " with sequence " + event.sequence().getAsLong()
+                                        : "")
+                                + " is deleted and will not be sent"
+                                + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : "."))
+                .skipping(copy);
     }
 
     static Decision repair(Session session, UUID id, Repair repair) throws SQLException {

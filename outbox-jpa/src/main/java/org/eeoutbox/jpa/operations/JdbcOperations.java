@@ -113,7 +113,7 @@ final class JdbcOperations implements OutboxOperations {
     private Outcome decide(String action, String subject, Intent intent, Transactions.Work<Decision> work) {
         return transactions.run(action + " " + subject, intent.dryRun(), session -> {
             Decision decision = work.in(session);
-            audit.about(session.sql(), action, intent, decision.aggregate(), decision.eventId(), decision.detail());
+            audit.decided(session.sql(), action, intent, decision);
             return decision.outcome();
         });
     }

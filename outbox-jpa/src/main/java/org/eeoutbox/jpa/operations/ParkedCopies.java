@@ -15,11 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.SkippedCopies;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.OutboxInspection;
@@ -72,8 +74,7 @@ record ParkedCopies(Sql sql) {
         if (channels.isEmpty()) {
             return List.of();
         }
-        String json = Headers.toColumn(Map.of(ORIGINAL_ID, originalId));
-        String pattern = "%" + json.substring(1, json.length() - 1).replaceAll("[!%_]", "!$0") + "%";
+        String pattern = Headers.pattern(ORIGINAL_ID, originalId);
         Map<UUID, EventInfo> found = new LinkedHashMap<>();
         for (Place place : places) {
             Conditions conditions = new Conditions()
@@ -116,12 +117,25 @@ record ParkedCopies(Sql sql) {
 
     /** Damaged headers must not keep an operator from the event. */
     private Map<String, String> headers(UUID id) throws SQLException {
-        Optional<String> column = Finder.content(sql, id).flatMap(EventContent::headers);
-        try {
-            return column.map(Headers::fromColumn).orElse(Map.of());
-        } catch (OutboxStoreException e) {
-            return Map.of();
+        return Headers.fromDamagedColumn(
+                Finder.content(sql, id).flatMap(EventContent::headers).orElse(null));
+    }
+
+    /**
+     * What to record of an event that is about to be skipped or discarded. Empty if it is no copy, if the tables are too old, or
+     * if the record would not identify the producer's event.
+     */
+    Optional<SkippedCopy> skipped(EventInfo event) throws SQLException {
+        if (!isParked(event) || !SkippedCopies.canBeRecorded(sql)) {
+            return Optional.empty();
         }
+        Map<String, String> headers = headers(event.id());
+        Optional<ReceivedEvent.Position> origin = new EventOrder(headers).position();
+        boolean identified = headers.containsKey(ORIGINAL_ID)
+                && origin.stream()
+                        .allMatch(each ->
+                                each.aggregateId().equals(event.aggregate().id()));
+        return identified ? Optional.of(new SkippedCopy(event.sequence(), origin)) : Optional.empty();
     }
 
     private static boolean isParked(EventInfo event) {

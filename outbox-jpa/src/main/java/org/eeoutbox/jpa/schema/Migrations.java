@@ -35,6 +35,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
                     "outbox_inbox"),
             List.of("outbox_inbox_sequence"),
             List.of(),
+            List.of(),
             List.of());
 
     private static final int VERSION = VERSIONS.size();

@@ -60,8 +60,12 @@ final class BackwardScan {
         this.searchedBefore = searchedBefore;
     }
 
-    void dropBlocked(BlockedAggregates blocked) {
-        found.removeIf(event -> blocked.holds(event.aggregate()));
+    void dropBlocked(Sql sql, BlockedAggregates blocked) throws SQLException {
+        var blocks = blocked.among(sql, shard, found.stream().map(Found::aggregate));
+        found.removeIf(event -> {
+            BlockedAggregates.Block block = blocks.get(event.aggregate());
+            return block != null && block.held();
+        });
     }
 
     /** Whether nothing is left to scan above a position. */
@@ -95,7 +99,7 @@ final class BackwardScan {
                     + " ORDER BY position";
             Sql.Mapper<Found> event = row -> new Found(sql.syntax().uuid(row, 1), BlockedAggregates.Key.of(row));
             found.addAll(0, sql.list(event, query, parameters(cursor, slice.lastOfOthers())));
-            dropBlocked(blocked);
+            dropBlocked(sql, blocked);
             foundAny |= !found.isEmpty();
             trim();
         }

@@ -2,25 +2,39 @@ package org.eeoutbox.jpa.store;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * The rows of outbox_blocked of one shard, as they were while the shard had one number; immutable. A relay keeps them between
- * claims, so that a claim costs the same however many aggregates are blocked.
+ * Finds the rows of outbox_blocked of one shard, while the shard has one version; immutable. A relay keeps a few rows between
+ * claims. If there are more, it looks up the aggregates of each claim, so that neither its memory nor the cost of a claim
+ * grows with their number.
  */
 final class BlockedAggregates {
 
-    static final BlockedAggregates NONE = new BlockedAggregates(0, Map.of());
+    static final BlockedAggregates NONE = new BlockedAggregates(0, Map.of(), true);
 
-    private static final String READ = "SELECT aggregatetype, aggregateid, held, sequence, previous_sequence"
-            + " FROM outbox_blocked WHERE channel = ? AND shard = ?";
+    /** For a single look-up. */
+    static final BlockedAggregates UNREAD = new BlockedAggregates(0, Map.of(), false);
+
+    static final int MAX_KEPT = 200;
+
+    private static final int KEYS_PER_QUERY = 500;
+
+    private static final String READ = "SELECT aggregatetype, aggregateid, held, sequence, previous_sequence, shard"
+            + " FROM outbox_blocked WHERE channel = ?";
 
     private final long number;
     private final Map<Key, Block> blocks;
+    private final boolean complete;
 
     /** An aggregate as the columns name it, which an unreadable event does not. */
     record Key(String type, String id) {
@@ -39,9 +53,10 @@ final class BlockedAggregates {
         }
     }
 
-    private BlockedAggregates(long number, Map<Key, Block> blocks) {
+    private BlockedAggregates(long number, Map<Key, Block> blocks, boolean complete) {
         this.number = number;
         this.blocks = blocks;
+        this.complete = complete;
     }
 
     /** These rows, or those of the shard as it is now if it has changed since; its lock must be held. */
@@ -49,24 +64,55 @@ final class BlockedAggregates {
         if (numberNow == number) {
             return this;
         }
-        return read(numberNow, sql, shard);
-    }
-
-    static BlockedAggregates read(long numberNow, Sql sql, ShardId shard) throws SQLException {
         Map<Key, Block> found = new HashMap<>();
-        Sql.RowHandler collect =
-                row -> found.put(Key.of(row), new Block(row.getBoolean(3), row.getLong(4), row.getLong(5)));
-        sql.forEach(collect, READ, shard.channel(), shard.shard());
-        return new BlockedAggregates(numberNow, found);
+        String query = READ + " AND shard = ?" + sql.syntax().limit(MAX_KEPT + 1);
+        sql.forEach(row -> found.put(Key.of(row), block(row)), query, shard.channel(), shard.shard());
+        boolean few = found.size() <= MAX_KEPT;
+        return new BlockedAggregates(numberNow, few ? found : Map.of(), few);
     }
 
-    boolean holds(Key aggregate) {
-        Block block = blocks.get(aggregate);
-        return block != null && block.held();
+    /** Tells pending events what stands before them. */
+    List<Row> applyTo(Sql sql, ShardId shard, List<Row> rows) throws SQLException {
+        if (complete && blocks.isEmpty()) {
+            return rows;
+        }
+        Map<Key, Block> found =
+                among(sql, shard, rows.stream().filter(Row::isOrdered).map(Row::aggregate));
+        return rows.stream()
+                .map(row -> row.isOrdered() && found.containsKey(row.aggregate())
+                        ? row.behind(found.get(row.aggregate()))
+                        : row)
+                .toList();
     }
 
-    /** What stands before the ordered events of an aggregate; {@code null} if nothing does. */
-    Block of(Key aggregate) {
-        return blocks.get(aggregate);
+    /** The blocks of these aggregates, and perhaps of others. */
+    Map<Key, Block> among(Sql sql, ShardId shard, Stream<Key> aggregates) throws SQLException {
+        if (complete) {
+            return blocks;
+        }
+        Map<Key, Block> found = new HashMap<>();
+        // The shard is compared here, so that the planner can only choose the primary key.
+        Sql.RowHandler collect = row -> {
+            if (row.getInt("shard") == shard.shard()) {
+                found.put(Key.of(row), block(row));
+            }
+        };
+        Map<String, List<Key>> byType = aggregates.distinct().collect(Collectors.groupingBy(Key::type));
+        for (List<Key> keys : byType.values()) {
+            for (int from = 0; from < keys.size(); from += KEYS_PER_QUERY) {
+                List<Key> some = keys.subList(from, Math.min(keys.size(), from + KEYS_PER_QUERY));
+                List<Object> parameters =
+                        new ArrayList<>(List.of(shard.channel(), some.get(0).type()));
+                some.forEach(key -> parameters.add(key.id()));
+                String query =
+                        READ + " AND aggregatetype = ? AND aggregateid IN (" + Sql.repeat("?", some.size()) + ")";
+                sql.forEach(collect, query, parameters.toArray());
+            }
+        }
+        return found;
+    }
+
+    private static Block block(ResultSet row) throws SQLException {
+        return new Block(row.getBoolean(3), row.getLong(4), row.getLong(5));
     }
 }

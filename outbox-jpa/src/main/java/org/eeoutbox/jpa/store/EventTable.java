@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -82,6 +83,21 @@ public final class EventTable {
         /** The same event after a move; without a reason, to outbox_event. */
         Row withReason(String other) {
             return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after);
+        }
+
+        /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
+        Row behind(Block first) {
+            OutboxEvent named = !first.isLeftOutBefore(event.sequence())
+                    ? event
+                    : new OutboxEvent(
+                            event.id(),
+                            event.message(),
+                            event.sequence(),
+                            OptionalLong.of(first.previousSequence()),
+                            event.occurredAt(),
+                            event.shard(),
+                            event.position());
+            return new Row(named, aggregate, attempts, fault, reason, availableAt, first, ahead, after);
         }
 
         Row asAhead() {

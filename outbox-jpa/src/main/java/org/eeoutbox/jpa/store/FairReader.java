@@ -42,12 +42,13 @@ final class FairReader {
 
     /** The head is read last, so that its snapshot has all predecessors that lie below the scan. */
     Page<Row> events(Sql sql, Lock lock, BlockedAggregates blocked, int rows, long bytes) throws SQLException {
-        Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), lock.shard(), blocked);
+        Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), lock.shard());
         advance(sql, lock, blocked);
         List<Row> ahead =
                 scan != null && scan.hasReached(head) ? scan.read(sql, rows / 2, bytes / 2, mapper) : List.of();
         long bytesLeft = bytes - bytes(ahead);
-        Page<Row> page = reader.events(sql, lock, rows - ahead.size(), bytesLeft, mapper);
+        Page<Row> read = reader.events(sql, lock, rows - ahead.size(), bytesLeft, mapper);
+        Page<Row> page = new Page<>(blocked.applyTo(sql, lock.shard(), read.rows()), read.more());
         if (page.rows().isEmpty() || (!page.more() && bytes(page.rows()) < bytesLeft)) {
             return page;
         }
@@ -57,14 +58,16 @@ final class FairReader {
         long last = events.get(events.size() - 1).event().position();
         // Rows that committed late or were unblocked can open a gap between the page and the scan.
         if (scan != null && scan.hasReached(last)) {
-            ahead.stream().filter(row -> row.event().position() > last).forEach(events::add);
+            blocked.applyTo(sql, lock.shard(), ahead).stream()
+                    .filter(row -> row.event().position() > last)
+                    .forEach(events::add);
         }
         return new Page<>(events, true);
     }
 
     private void advance(Sql sql, Lock lock, BlockedAggregates blocked) throws SQLException {
         if (scan != null) {
-            scan.dropBlocked(blocked);
+            scan.dropBlocked(sql, blocked);
         }
         long claimed = busy.events() - lastSliceAt;
         if (claimed < BusyAggregates.SAMPLE) {

@@ -38,6 +38,21 @@ public final class Headers {
         return json.build().toString();
     }
 
+    /** A pattern for {@code LIKE ? ESCAPE '!'} that finds a header in the column. */
+    public static String pattern(String name, String value) {
+        String json = toColumn(Map.of(name, value));
+        return "%" + json.substring(1, json.length() - 1).replaceAll("[!%_]", "!$0") + "%";
+    }
+
+    /** Like {@link #fromColumn}, but a damaged column has no headers. */
+    public static Map<String, String> fromDamagedColumn(String column) {
+        try {
+            return fromColumn(column);
+        } catch (OutboxStoreException e) {
+            return Map.of();
+        }
+    }
+
     /** Reads the column, which may be {@code null}. */
     public static Map<String, String> fromColumn(String column) {
         Map<String, String> headers = new TreeMap<>();

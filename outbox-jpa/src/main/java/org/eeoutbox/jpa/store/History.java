@@ -34,7 +34,7 @@ public final class History {
      */
     public static Published read(Syntax dialect, ResultSet row) throws SQLException {
         ShardId shard = new ShardId(row.getString("channel"), row.getInt("shard"));
-        EventTable.Row read = new RowReader(dialect, shard, BlockedAggregates.NONE).map(row);
+        EventTable.Row read = new RowReader(dialect, shard).map(row);
         if (read.fault().filter(RowFault::newer).isPresent()) {
             throw new OutboxStoreException("Some published events have the format of a newer release, so only a node"
                     + " of that release can archive them. Upgrade this node.");

@@ -225,10 +225,12 @@ public final class JdbcOutboxStore implements OutboxStore {
                 transitions.lock();
             }
             long version = locked ? 0 : transitions.version();
-            Outcome valid = new LateAnswers(sql, dialect, shard, outcome).valid(outcome);
+            LateAnswers late = new LateAnswers(sql, dialect, shard, outcome);
+            Outcome valid = late.valid(outcome);
             if (!locked && Transitions.needsLock(valid)) {
                 throw new ShardChanged();
             }
+            late.resumeReplays(sql, valid);
             int settled = transitions.settle(valid, List.of(), history);
             if (!locked && transitions.version() != version) {
                 throw new ShardChanged();
@@ -321,7 +323,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         void readDue(Sql sql, Limits limits) throws SQLException {
             int most = (limits.rows() + 1) / 2;
             long mostBytes = limits.bytes() / 2;
-            Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), shard, BlockedAggregates.NONE);
+            Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), shard);
             reader().due(sql, shard, most, mostBytes, mapper).forEach(this::add);
             List<Row> resuming = rows.stream().filter(Row::isResuming).toList();
             ParkedEvents queues = new ParkedEvents(sql, schema.dialect(), shard);

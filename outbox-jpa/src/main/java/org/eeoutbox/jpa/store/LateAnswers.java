@@ -81,7 +81,7 @@ final class LateAnswers {
             throws SQLException {
         if (!rows.isEmpty()) {
             Where where = EventTable.select(sql, dialect, shard, rows);
-            Sql.Mapper<Row> mapper = new RowReader(dialect, shard, BlockedAggregates.NONE);
+            Sql.Mapper<Row> mapper = new RowReader(dialect, shard);
             sql.list(mapper, READ + source.extra() + " FROM " + source.table() + where.text(), where.parameters())
                     .forEach(row -> into.put(row.event().id(), row));
         }
@@ -97,6 +97,13 @@ final class LateAnswers {
 
     boolean isReserved(Failed failed) {
         return reserved.contains(failed.claimed().event().id());
+    }
+
+    /** Makes the replays due that have waited for a reserved one among these answers. */
+    void resumeReplays(Sql sql, Outcome valid) throws SQLException {
+        for (Row row : rows(valid, each -> reserved.contains(each.event().id()))) {
+            ReplayQueue.resumeSuccessors(sql, row);
+        }
     }
 
     /** The answers that are about what is there now. */

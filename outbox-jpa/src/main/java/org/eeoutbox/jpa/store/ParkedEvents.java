@@ -66,7 +66,7 @@ final class ParkedEvents {
         Where range = range(head.aggregate(), from, to);
         String query = "SELECT " + EventColumns.ALL + ", " + ClaimReader.Source.DUE.extra() + " FROM outbox_waiting"
                 + range.text() + " ORDER BY position";
-        return sql.list(new RowReader(dialect, shard, BlockedAggregates.NONE), query, range.parameters());
+        return sql.list(new RowReader(dialect, shard), query, range.parameters());
     }
 
     /** Lets an aggregate continue, unless another of its events has blocked it again. */

@@ -14,7 +14,6 @@ import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
-import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
@@ -29,14 +28,12 @@ final class RowReader implements Sql.Mapper<Row> {
 
     private final Syntax syntax;
     private final ShardId shard;
-    private final BlockedAggregates blocked;
 
     private @Nullable Columns known;
 
-    RowReader(Syntax syntax, ShardId shard, BlockedAggregates blocked) {
+    RowReader(Syntax syntax, ShardId shard) {
         this.syntax = syntax;
         this.shard = shard;
-        this.blocked = blocked;
     }
 
     @Override
@@ -47,10 +44,7 @@ final class RowReader implements Sql.Mapper<Row> {
         OptionalLong sequence = optionalLong(row, at.sequence);
         BlockedAggregates.Key aggregate =
                 new BlockedAggregates.Key(row.getString(at.aggregateType), row.getString(at.aggregateId));
-        Block block = sequence.isEmpty() ? null : blocked.of(aggregate);
-        OptionalLong previous = block != null && block.isLeftOutBefore(sequence)
-                ? OptionalLong.of(block.previousSequence())
-                : optionalLong(row, at.previousSequence);
+        OptionalLong previous = optionalLong(row, at.previousSequence);
         if (previous.isEmpty() && sequence.isPresent()) {
             previous = OptionalLong.of(Sequences.predecessor(sequence.getAsLong()));
         }
@@ -87,7 +81,7 @@ final class RowReader implements Sql.Mapper<Row> {
                 Optional.ofNullable(fault),
                 reason,
                 availableAt,
-                block,
+                null,
                 false,
                 null);
     }

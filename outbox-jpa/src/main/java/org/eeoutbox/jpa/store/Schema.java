@@ -262,10 +262,13 @@ public final class Schema {
         }
     }
 
-    /** Whether the data source supplies a connection that works. Blocks while its pool is exhausted. */
+    /** Whether the data source supplies a connection that works and can write. Blocks while its pool is exhausted. */
     public boolean isAvailable() {
-        try (Connection connection = dataSource.getConnection()) {
-            return connection.isValid(VALIDATION_SECONDS);
+        try {
+            SqlContext tables = context();
+            try (Connection connection = dataSource.getConnection()) {
+                return connection.isValid(VALIDATION_SECONDS) && !dialect().isReadOnly(tables.on(connection));
+            }
         } catch (SQLException | RuntimeException e) {
             return false;
         }

@@ -190,7 +190,11 @@ public final class Transitions {
         if (row.isWaiting()) {
             String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
                     + ", attempts = ?, error_kind = ?, error = ? WHERE id = ?";
-            return sql.update(update, reason, delay, attempts, kind, error, id) > 0;
+            boolean found = sql.update(update, reason, delay, attempts, kind, error, id) > 0;
+            if (found && failed.kind().equals(Failed.RUNNING)) {
+                ReplayQueue.postponeSuccessors(sql, row, delay);
+            }
+            return found;
         }
         String insert = INTO_WAITING + columns(row) + ", ?, " + dialect.later() + ", ?, ?, ?";
         return move(PENDING, id, insert, "", reason, delay, attempts, kind, error);
@@ -216,10 +220,12 @@ public final class Transitions {
      * @param retryAfter when to retry it; empty to quarantine it
      */
     public void withdraw(UUID id, Optional<Duration> retryAfter) throws SQLException {
-        BlockedAggregates blocks = BlockedAggregates.read(0, sql, shard);
         String query = "SELECT " + ALL + ", " + ClaimReader.Source.EVENTS.extra() + " FROM outbox_event WHERE id = ?"
                 + " AND channel IN (SELECT channel FROM outbox_channel WHERE " + Publisher.RELAY.condition() + ")";
-        Row row = sql.first(new RowReader(dialect, shard, blocks), query, id).orElse(null);
+        List<Row> found = sql.list(new RowReader(dialect, shard), query, id);
+        Row row = BlockedAggregates.UNREAD.applyTo(sql, shard, found).stream()
+                .findFirst()
+                .orElse(null);
         if (row != null && !row.isHeld() && !(row.isOrdered() && hasPredecessor(row.aggregate(), row.event()))) {
             fail(new Failed(row, false, "withdrawn", "An operator took it from the relay.", retryAfter, true));
         }

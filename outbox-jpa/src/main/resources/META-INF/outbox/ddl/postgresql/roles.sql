@@ -37,6 +37,9 @@ GRANT SELECT, UPDATE, DELETE ON outbox_aggregate, outbox_inbox_sequence TO outbo
 GRANT INSERT ON outbox_aggregate TO outbox_relay;
 GRANT USAGE ON SEQUENCE outbox_position TO outbox_relay;
 
+-- Locks a local event while it parks a copy, which needs the privilege to update some column.
+GRANT UPDATE (format) ON outbox_event TO outbox_relay;
+
 -- The same where an external reader publishes (outbox.relay=external): how far it can have come, and the note of a gap.
 GRANT SELECT ON SEQUENCE outbox_position TO outbox_relay;
 GRANT INSERT ON outbox_audit TO outbox_relay;

@@ -5,11 +5,15 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.function.Executable;
 
-/** Lets a test act between two statements of a transaction. */
+/** Lets a test act between two statements of a transaction, or watch their results. */
 final class BeforeStatement {
 
     private BeforeStatement() {}
@@ -30,6 +34,23 @@ final class BeforeStatement {
                 }
                 return call(result, method, arguments);
             });
+        });
+    }
+
+    /** Counts the rows that prepared queries return. */
+    static DataSource countingRows(DataSource source, AtomicInteger rows) {
+        return counting(DataSource.class, source, rows);
+    }
+
+    private static <T> T counting(Class<T> type, Object target, AtomicInteger rows) {
+        return proxy(type, (self, method, arguments) -> {
+            Object result = call(target, method, arguments);
+            if (method.getName().equals("next") && result.equals(true)) {
+                rows.incrementAndGet();
+            }
+            boolean leadsToRows = List.of(Connection.class, PreparedStatement.class, ResultSet.class)
+                    .contains(method.getReturnType());
+            return leadsToRows ? counting(method.getReturnType(), result, rows) : result;
         });
     }
 

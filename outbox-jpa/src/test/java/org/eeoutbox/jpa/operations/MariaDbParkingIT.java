@@ -1,10 +1,12 @@
 package org.eeoutbox.jpa.operations;
 
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
-class MariaDbParkingIT extends ParkingContract {
+class MariaDbParkingIT extends LocalRowContract {
 
     @AutoClose
     private static final MariaDbServer SERVER = MariaDbServer.start();
@@ -17,5 +19,10 @@ class MariaDbParkingIT extends ParkingContract {
     @Override
     DataSource as(String role) {
         return SERVER.as(role);
+    }
+
+    @Test
+    void aReadOnlyDatabaseIsUnavailableToConsumers() throws SQLException {
+        assertAvailableUnless("SET GLOBAL read_only = ON", "SET GLOBAL read_only = OFF");
     }
 }

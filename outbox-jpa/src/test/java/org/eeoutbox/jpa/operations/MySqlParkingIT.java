@@ -1,10 +1,12 @@
 package org.eeoutbox.jpa.operations;
 
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
-class MySqlParkingIT extends ParkingContract {
+class MySqlParkingIT extends LocalRowContract {
 
     @AutoClose
     private static final MySqlServer SERVER = MySqlServer.start();
@@ -17,5 +19,10 @@ class MySqlParkingIT extends ParkingContract {
     @Override
     DataSource as(String role) {
         return SERVER.as(role);
+    }
+
+    @Test
+    void aReadOnlyDatabaseIsUnavailableToConsumers() throws SQLException {
+        assertAvailableUnless("SET GLOBAL read_only = ON", "SET GLOBAL read_only = OFF");
     }
 }

@@ -148,6 +148,18 @@ final class OutboxTables {
                 held);
     }
 
+    /** Records a skipped event for each of many new aggregates. */
+    void skipMarkers(int aggregates) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        for (int i = 0; i < aggregates; i++) {
+            rows.add("('orders', 'order', '" + UUID.randomUUID() + "', " + SHARD + ", " + id()
+                    + ", 1, 0, FALSE, CURRENT_TIMESTAMP)");
+        }
+        execute("INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
+                + " previous_sequence, held, since) VALUES " + String.join(",", rows));
+        execute("UPDATE outbox_shard SET blocked = blocked + 1");
+    }
+
     private void insert(String table, Event event, String columns, Object... values) throws SQLException {
         List<Object> all = new ArrayList<>(java.util.Arrays.asList(
                 "orders",

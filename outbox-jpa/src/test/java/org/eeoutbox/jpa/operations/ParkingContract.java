@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
@@ -45,13 +46,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Parking with the relay's role, and the operations on parked events, on every database. */
 abstract class ParkingContract extends ReservationContract {
 
-    private static final String BILLING = "orders@billing";
+    static final String BILLING = "orders@billing";
     private static final String MAILER = "orders@Mailer";
-    private static final String ID = "ann@example.org";
-    private static final AggregateKey HELD = new AggregateKey(BILLING, "order", ID);
+    static final String ID = "ann@example.org";
+    static final AggregateKey HELD = new AggregateKey(BILLING, "order", ID);
 
-    private Parking parking;
-    private OutboxOperations eraser;
+    Parking parking;
+    OutboxOperations eraser;
 
     /** Connects with the roles outbox_operator and outbox_eraser. */
     DataSource asEraser() throws SQLException {
@@ -70,43 +71,42 @@ abstract class ParkingContract extends ReservationContract {
 
     @Test
     void anAggregateIsHeldUntilItsParkedEventsAreDeliveredInOrder() {
-        assertThat(parking.holds(HELD)).isFalse();
+        assertThat(holds(HELD)).isFalse();
         UUID first = park(BILLING, ID, "1");
-        assertThat(parking.holds(HELD)).isTrue();
-        assertThat(parking.holds(new AggregateKey(MAILER, "order", ID))).isFalse();
-        assertThat(parking.holds(new AggregateKey(BILLING, "order", "Ann@example.org")))
-                .isFalse();
+        assertThat(holds(HELD)).isTrue();
+        assertThat(holds(new AggregateKey(MAILER, "order", ID))).isFalse();
+        assertThat(holds(new AggregateKey(BILLING, "order", "Ann@example.org"))).isFalse();
 
         fail(BILLING, Optional.of(Duration.ofHours(1)));
-        assertThat(parking.holds(HELD)).isTrue();
+        assertThat(holds(HELD)).isTrue();
         operations.release(HELD, WHY);
         fail(BILLING, Optional.empty());
-        assertThat(parking.holds(HELD)).isTrue();
+        assertThat(holds(HELD)).isTrue();
         UUID second = park(BILLING, ID, "2");
         UUID third = park(BILLING, ID, "3");
         assertThat(deliver(BILLING)).isEmpty();
 
         operations.republish(first, WHY);
         assertThat(deliver(BILLING)).map(OutboxEvent::id).containsExactly(first);
-        assertThat(parking.holds(HELD)).isTrue();
+        assertThat(holds(HELD)).isTrue();
         assertThat(deliver(BILLING))
                 .map(OutboxEvent::id, event -> event.sequence().orElseThrow())
                 .containsExactly(tuple(second, 2L), tuple(third, 3L));
-        assertThat(parking.holds(HELD)).isFalse();
+        assertThat(holds(HELD)).isFalse();
     }
 
     @Test
     void theFirstHeadersAreFoundInEveryState() {
-        assertThat(parking.firstHeaders(HELD)).isEmpty();
+        assertThat(firstHeaders()).isEmpty();
         park(BILLING, ID, "1");
         park(BILLING, ID, "2");
-        assertThat(parking.firstHeaders(HELD)).containsEntry("ce.id", "1");
+        assertThat(firstHeaders()).containsEntry("ce.id", "1");
         fail(BILLING, Optional.of(Duration.ofHours(1)));
-        assertThat(parking.firstHeaders(HELD)).containsEntry("ce.id", "1");
+        assertThat(firstHeaders()).containsEntry("ce.id", "1");
         operations.release(HELD, WHY);
         fail(BILLING, Optional.empty());
         park(BILLING, ID, "3");
-        assertThat(parking.firstHeaders(HELD)).containsEntry("ce.id", "1");
+        assertThat(firstHeaders()).containsEntry("ce.id", "1");
     }
 
     @Test
@@ -114,23 +114,23 @@ abstract class ParkingContract extends ReservationContract {
         UUID skipped = park(BILLING, ID, "1");
         fail(BILLING, Optional.empty());
         assertThat(operations.skip(HELD, skipped, WHY).done()).isTrue();
-        assertThat(parking.holds(HELD)).isFalse();
+        assertThat(holds(HELD)).isFalse();
 
         assertThat(operations.discard(park(BILLING, ID, "2"), WHY).done()).isTrue();
-        parking.park(UUID.randomUUID(), message(BILLING, ID, "3").unordered().build());
-        assertThat(parking.holds(HELD)).isFalse();
+        park(UUID.randomUUID(), message(BILLING, ID, "3").unordered().build());
+        assertThat(holds(HELD)).isFalse();
     }
 
     @Test
     void aRedeliveredEventIsParkedOnceInEveryState() throws SQLException {
         UUID id = park(BILLING, ID, "1");
         OutboxMessage again = message(BILLING, ID, "1").build();
-        parking.park(id, again);
+        park(id, again);
         fail(BILLING, Optional.of(Duration.ofHours(1)));
-        parking.park(id, again);
+        park(id, again);
         operations.release(HELD, WHY);
         fail(BILLING, Optional.empty());
-        parking.park(id, again);
+        park(id, again);
 
         assertThat(tables.rows("SELECT id FROM outbox_event UNION ALL SELECT id FROM outbox_waiting"))
                 .isEmpty();
@@ -150,7 +150,7 @@ abstract class ParkingContract extends ReservationContract {
             for (UUID id : ids) {
                 Callable<Boolean> node = () -> {
                     together.await();
-                    new JdbcParking(ofRelay, schema, 8).park(id, message);
+                    new JdbcParking(ofRelay, schema, 8).park(id, message, false, null);
                     return true;
                 };
                 for (Future<Boolean> parked : nodes.invokeAll(List.of(node, node))) {
@@ -208,7 +208,7 @@ abstract class ParkingContract extends ReservationContract {
         assertThat(tables.rows("SELECT channel FROM outbox_waiting")).containsExactly("orders");
 
         operations.replay(always.channel(BILLING), WHY, step -> {});
-        assertThat(parking.holds(HELD)).isFalse();
+        assertThat(holds(HELD)).isFalse();
         assertThat(tables.rows("SELECT channel FROM outbox_waiting")).containsExactlyInAnyOrder("orders", BILLING);
     }
 
@@ -241,7 +241,7 @@ abstract class ParkingContract extends ReservationContract {
         assertThat(erasure).isEqualTo(preview);
         assertThat(tables.everything()).noneMatch(row -> row.contains(ID));
         assertThat(tables.rows("SELECT aggregateid FROM outbox_aggregate")).containsExactly("other");
-        assertThat(parking.holds(HELD)).isFalse();
+        assertThat(holds(HELD)).isFalse();
         assertThat(deliver(BILLING)).map(OutboxEvent::id).containsExactly(other);
     }
 
@@ -270,7 +270,7 @@ abstract class ParkingContract extends ReservationContract {
         assertThat(tables.rows("SELECT id FROM outbox_published")).containsExactly(other.toString());
     }
 
-    private static OutboxMessage.Builder message(String channel, String aggregate, String originalId) {
+    static OutboxMessage.Builder message(String channel, String aggregate, String originalId) {
         return OutboxMessage.about("order", aggregate)
                 .channel(channel)
                 .type("placed")
@@ -280,25 +280,40 @@ abstract class ParkingContract extends ReservationContract {
                 .json("{}");
     }
 
+    private boolean holds(AggregateKey key) {
+        return parking.state(key) != Parking.State.EMPTY;
+    }
+
+    private Map<String, String> firstHeaders() {
+        return parking.first(HELD, 1).stream()
+                .map(EventOrder::headers)
+                .findFirst()
+                .orElse(Map.of());
+    }
+
+    private void park(UUID id, OutboxMessage copy) {
+        assertThat(parking.park(id, copy, false, null)).isPresent();
+    }
+
     private UUID park(String channel, String aggregate, String originalId) {
         UUID id = UUID.randomUUID();
-        parking.park(id, message(channel, aggregate, originalId).build());
+        park(id, message(channel, aggregate, originalId).build());
         return id;
     }
 
-    private void fail(String channel, Optional<Duration> retryAfter) {
+    void fail(String channel, Optional<Duration> retryAfter) {
         settle(
                 channel,
                 events -> new Outcome(
                         List.of(), List.of(new Failed(events.get(0), true, "kind", "error", retryAfter, true))));
     }
 
-    private List<OutboxEvent> deliver(String channel) {
+    List<OutboxEvent> deliver(String channel) {
         return settle(channel, Outcome::published);
     }
 
     /** Claims each shard with work once, and returns the claimed events. */
-    private List<OutboxEvent> settle(String channel, Function<List<Claimed>, Outcome> outcome) {
+    List<OutboxEvent> settle(String channel, Function<List<Claimed>, Outcome> outcome) {
         List<OutboxEvent> events = new ArrayList<>();
         for (ShardId shard : relay().pending(Set.of(channel))) {
             Claim claim = relay().claim(shard, LIMITS).orElseThrow();

@@ -215,7 +215,7 @@ abstract class ReservationContract {
     }
 
     /** Ends a claim during the call. An ordered event gets a successor. */
-    private Claimed reserved(Start start) throws SQLException {
+    Claimed reserved(Start start) throws SQLException {
         switch (start) {
             case PENDING -> tables.pending(Event.of("a", 1));
             case UNORDERED -> tables.pending(Event.unordered("a"));
@@ -261,17 +261,17 @@ abstract class ReservationContract {
         return new JdbcOutboxStore(ofRelay, schema, 8, true);
     }
 
-    private List<Claimed> claimable() {
+    List<Claimed> claimable() {
         Claim claim = relay().claim(SHARD, LIMITS).orElseThrow();
         claim.settle(Outcome.NONE);
         return claim.events();
     }
 
-    private Set<UUID> renew(Claimed call, Duration term) {
+    Set<UUID> renew(Claimed call, Duration term) {
         return relay().reserve(SHARD, List.of(running(call, term)));
     }
 
-    private static Failed running(Claimed call, Duration term) {
+    static Failed running(Claimed call, Duration term) {
         return new Failed(call, false, Failed.RUNNING, "Billing.bill is running.", Optional.of(term), true);
     }
 

@@ -612,8 +612,10 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                     .hasMessageContaining("v1.sql");
         } finally {
             execute("CREATE INDEX outbox_event_claim ON outbox_event (channel, shard, position)");
-            // roles.sql names these columns.
-            execute("CREATE TABLE outbox_audit (id integer, aggregateid text, reason text, detail text)");
+            // roles.sql and v5.sql name these columns.
+            execute("CREATE TABLE outbox_audit (id integer, aggregateid varchar(255), reason text, detail text,"
+                    + " copy_sequence bigint, origin_source text, origin_sequence bigint)");
+            execute("CREATE INDEX outbox_audit_origin ON outbox_audit (aggregateid, origin_sequence)");
         }
     }
 

@@ -157,6 +157,17 @@ public final class PostgreSqlDialect implements Dialect {
                 "SELECT " + PostgreSqlClaimReader.idleLimit(idleTimeout) + " FROM " + row + " FOR UPDATE", parameters);
     }
 
+    /** The roles of earlier releases lack it. */
+    @Override
+    public boolean mayLockPendingEvents(Sql sql) throws SQLException {
+        return sql.exists("SELECT 1 WHERE has_any_column_privilege('outbox_event', 'UPDATE')");
+    }
+
+    @Override
+    public boolean isReadOnly(Sql sql) throws SQLException {
+        return sql.exists("SELECT 1 WHERE current_setting('transaction_read_only') = 'on'");
+    }
+
     @Override
     public void prepareSettlement(Sql sql, Duration idleTimeout) throws SQLException {
         sql.exists("SELECT " + PostgreSqlClaimReader.BY_INDEX + PostgreSqlClaimReader.idleLimit(idleTimeout));

@@ -105,6 +105,13 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public void requireReadCommitted(Connection connection) {}
 
+    /** MariaDB 12 names the values of read_only. Aurora's readers set only InnoDB's variable. */
+    @Override
+    public boolean isReadOnly(Sql sql) throws SQLException {
+        String query = "SELECT CONCAT(@@read_only) UNION ALL SELECT CONCAT(@@innodb_read_only)";
+        return !List.of("0", "OFF").containsAll(sql.strings(query));
+    }
+
     @Override
     public ClaimReader newClaimReader() {
         return new InnoDbClaimReader();

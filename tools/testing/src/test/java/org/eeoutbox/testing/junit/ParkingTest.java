@@ -281,7 +281,9 @@ public class ParkingTest {
                                 .header("ce.type", "refunded")
                                 .header("outbox.method", "Billing.refunded")
                                 .json("{}")
-                                .build());
+                                .build(),
+                        false,
+                        null);
 
         nodes.start();
 

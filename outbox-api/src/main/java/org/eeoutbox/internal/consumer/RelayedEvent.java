@@ -1,0 +1,36 @@
+package org.eeoutbox.internal.consumer;
+
+import java.util.Map;
+import java.util.Optional;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An event of a local channel, or its parked copy. The relay has kept its order, and its predecessor may have gone to another
+ * deployment, so the inbox does not wait for that.
+ *
+ * @param event its attributes and headers
+ */
+@NullMarked
+public record RelayedEvent(EventMetadata event) implements EventMetadata {
+
+    @Override
+    public Optional<String> attribute(String name) {
+        return event.attribute(name);
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return event.header(name);
+    }
+
+    @Override
+    public Map<String, String> attributes() {
+        return event.attributes();
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return event.headers();
+    }
+}

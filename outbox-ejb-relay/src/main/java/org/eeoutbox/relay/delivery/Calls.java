@@ -1,0 +1,94 @@
+package org.eeoutbox.relay.delivery;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.Dispatcher.Failure;
+
+/**
+ * Calls a consumer past the observers, and decides whose fault a failure is. One that is not the event's is {@linkplain
+ * Blame#isExcused excused}. Thread-safe.
+ */
+final class Calls {
+
+    private final Dispatcher dispatcher;
+    private final BooleanSupplier stopping;
+    private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    Calls(Dispatcher dispatcher, BooleanSupplier stopping) {
+        this.dispatcher = dispatcher;
+        this.stopping = stopping;
+    }
+
+    /** What the observer throws is dropped. */
+    void observe(CallObserver observer) {
+        observers.add(observer);
+    }
+
+    Optional<Failure> call(String channel, String consumer, Envelope event, CallObserver watch) {
+        CallObserver observer = observed(watch);
+        Optional<Failure> failure =
+                dispatcher.deliver(channel, consumer, event, observer).map(this::blame);
+        // Our database responds, but it may have just come back. A second call tells that from another one's outage.
+        return failure.filter(first -> !Blame.isExcused(first.cause()) && Blame.isConnectionFailure(first.cause()))
+                        .isPresent()
+                ? dispatcher.deliver(channel, consumer, event, observer).map(this::blame)
+                : failure;
+    }
+
+    /** Treats the timeout of a call that has not returned like any other failure. */
+    Failure timedOut(String channel, Envelope event, Failure failure) {
+        ConsumerLog.FAILED.limited(
+                limiter, failure.where(), failure.cause(), failure.where(), Call.idOf(event), channel);
+        return blame(failure);
+    }
+
+    /** A consumer may have hidden the cause of its failure, so the data source is probed. */
+    private Failure blame(Failure failure) {
+        boolean stopped = stopping.getAsBoolean();
+        if (Blame.isExcused(failure.cause())
+                || (!stopped && dispatcher.support().isDatabaseAvailable())) {
+            return failure;
+        }
+        return new Failure(
+                failure.where(),
+                new OutboxStoreException(
+                        "A consumer failed while "
+                                + (stopped
+                                        ? "the application was stopping."
+                                        : "the database was unavailable or read-only."),
+                        failure.cause()));
+    }
+
+    /** The scheduler's watch comes first, since it may refuse the call, and ends last, since it may unwind the thread. */
+    private CallObserver observed(CallObserver watch) {
+        return call -> {
+            CallObserver.Ending watched = watch.started(call);
+            Deque<CallObserver.Ending> endings = new ArrayDeque<>();
+            observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
+            return failure -> {
+                endings.forEach(ending -> quietly(() -> ending.ended(failure)));
+                watched.ended(failure);
+            };
+        };
+    }
+
+    private static void quietly(Runnable observation) {
+        try {
+            observation.run();
+        } catch (RuntimeException | LinkageError e) {
+            // An observer has no say in the delivery.
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package org.eeoutbox.relay.delivery;
+
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.consumer.CallObserver;
+
+/** The row that a local delivery comes from. Operators can remove or change it once its claim has ended. Thread-safe. */
+final class LocalRow {
+
+    private final OutboxEvent event;
+    private final Supplier<Parking> store;
+    private volatile boolean claimed = true;
+
+    LocalRow(OutboxEvent event, Supplier<Parking> store) {
+        this.event = event;
+        this.store = store;
+    }
+
+    OutboxEvent event() {
+        return event;
+    }
+
+    void claimEnds() {
+        claimed = false;
+    }
+
+    /** Throws {@link Run.Abandoned} if an operator has taken the event. */
+    void requireUnchanged() {
+        if (!claimed && !store.get().isUnchanged(event)) {
+            throw new Run.Abandoned();
+        }
+    }
+
+    /** Checks that before each call. */
+    CallObserver guard(CallObserver watch) {
+        return call -> {
+            requireUnchanged();
+            return watch.started(call);
+        };
+    }
+}

@@ -1,0 +1,10 @@
+-- EE Outbox, MySQL 8.4 and later, schema version 5. Only adds to version 4, so running nodes keep working.
+-- Run it once after v4.sql, as the owner of the schema. A statement ends with a semicolon at the end of a line.
+
+-- For a parked copy that was skipped or discarded: its number among its aggregate's copies, and the source and
+-- sequence that its producer gave it. The consumer's order check does not wait for that event.
+ALTER TABLE outbox_audit ADD COLUMN copy_sequence bigint, ADD COLUMN origin_source varchar(255), ADD COLUMN origin_sequence bigint;
+
+CREATE INDEX outbox_audit_origin ON outbox_audit (aggregateid, origin_sequence);
+
+INSERT INTO outbox_schema (version) VALUES (5);

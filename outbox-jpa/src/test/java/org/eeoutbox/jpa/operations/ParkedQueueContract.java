@@ -1,0 +1,180 @@
+package org.eeoutbox.jpa.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.EventOrder;
+import org.eeoutbox.internal.consumer.Parking.State;
+import org.eeoutbox.jpa.SchemaVersions;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The order of an aggregate's parked copies and the records of their skips, with the production roles, on every database. */
+abstract class ParkedQueueContract extends ParkingContract {
+
+    private static final String SHOP = "/shop_%!\"";
+
+    private static OutboxMessage numbered(String source, long sequence) {
+        return message(BILLING, ID, source + sequence)
+                .header("ce.source", source)
+                .header("ce.sequence", Long.toString(sequence))
+                .header("ce.previoussequence", Long.toString(sequence - 1))
+                .build();
+    }
+
+    /** As for a consumer that rejects gaps. */
+    private UUID parkSorted(String source, long sequence) {
+        UUID id = UUID.randomUUID();
+        parking.park(id, numbered(source, sequence), true, null).orElseThrow();
+        return id;
+    }
+
+    private List<String> queue() {
+        return parking.first(HELD, 100).stream()
+                .map(copy -> copy.headers().get("ce.sequence"))
+                .toList();
+    }
+
+    private OutboxEvent claimed(UUID id) {
+        settle(BILLING, events -> Outcome.NONE);
+        return settle(BILLING, events -> Outcome.NONE).stream()
+                .filter(event -> event.id().equals(id))
+                .findAny()
+                .orElseThrow();
+    }
+
+    @Test
+    void onlyAShortQueueThatTheRelayCanDeliverIsDraining() {
+        parkSorted(SHOP, 1);
+        assertThat(parking.state(HELD)).isEqualTo(State.DRAINING);
+
+        operations.pause(BILLING, WHY);
+        assertThat(parking.state(HELD)).isEqualTo(State.HELD);
+        operations.resume(BILLING, WHY);
+        for (int sequence = 2; sequence <= 16; sequence++) {
+            parkSorted(SHOP, sequence);
+        }
+        assertThat(parking.state(HELD)).isEqualTo(State.DRAINING);
+        parkSorted(SHOP, 17);
+        assertThat(parking.state(HELD)).isEqualTo(State.HELD);
+
+        deliver(BILLING);
+        parkSorted(SHOP, 18);
+        fail(BILLING, Optional.empty());
+        assertThat(parking.state(HELD)).isEqualTo(State.HELD);
+    }
+
+    @Test
+    void aSkippedCopyLeavesTheQueueForGood() {
+        UUID skipped = parkSorted(SHOP, 1);
+        parkSorted(SHOP, 2);
+        fail(BILLING, Optional.empty());
+        assertThat(queue()).containsExactly("1", "2");
+
+        operations.skip(HELD, skipped, WHY);
+        assertThat(queue()).containsExactly("2");
+        operations.republish(skipped, WHY);
+        assertThat(queue()).containsExactly("2");
+    }
+
+    @Test
+    void aLateEventIsParkedOutsideASortedQueue() throws SQLException {
+        parkSorted(SHOP, 3);
+        fail(BILLING, Optional.empty());
+        parkSorted(SHOP, 5);
+        parkSorted("/shopx%!\"", 9);
+        assertThat(parking.hasLater(HELD, new EventOrder(numbered(SHOP, 4).headers())))
+                .isTrue();
+
+        UUID late = parkSorted(SHOP, 4);
+        parkSorted(SHOP, 6);
+
+        assertThat(queue()).containsExactly("3", "5", "9", "6");
+        assertThat(tables.rows("SELECT id FROM outbox_event WHERE sequence IS NULL"))
+                .containsExactly(late.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"skip", "discard", "discard all"})
+    void anOperatorExcusesTheSuccessorAndNoOtherEvent(String action) {
+        UUID poison = parkSorted(SHOP, 2);
+        fail(BILLING, Optional.empty());
+        UUID ofAnotherSource = parkSorted("/other", 3);
+        UUID successor = parkSorted(SHOP, 3);
+        UUID afterAGap = parkSorted(SHOP, 5);
+
+        switch (action) {
+            case "skip" -> operations.skip(HELD, poison, WHY);
+            case "discard" -> operations.discard(poison, WHY);
+            default -> operations.discard(EventCriteria.in(EventState.QUARANTINED), WHY, step -> {});
+        }
+
+        assertThat(List.of(ofAnotherSource, successor, afterAGap))
+                .map(id -> parking.followsSkip(claimed(id)))
+                .containsExactly(false, true, false);
+    }
+
+    @Test
+    void aDiscardDoesNotHideALaterGap() {
+        operations.discard(parkSorted(SHOP, 2), WHY);
+
+        assertThat(parking.followsSkip(claimed(parkSorted(SHOP, 4)))).isFalse();
+    }
+
+    @Test
+    void aDiscardExcusesNothingWhileAnEarlierEventIsParked() {
+        UUID third = parkSorted(SHOP, 3);
+        UUID fourth = parkSorted(SHOP, 4);
+        UUID second = parkSorted(SHOP, 2);
+        operations.discard(third, WHY);
+        assertThat(parking.followsSkip(claimed(fourth))).isFalse();
+
+        operations.discard(second, WHY);
+        assertThat(parking.followsSkip(claimed(fourth))).isTrue();
+    }
+
+    @Test
+    void aDiscardOutsideTheQueueDoesNotLetAnEventPassTheQueue() {
+        parkSorted(SHOP, 2);
+        parkSorted(SHOP, 5);
+        UUID fourth = parkSorted(SHOP, 4);
+        operations.discard(parkSorted(SHOP, 3), WHY);
+
+        assertThat(parking.followsSkip(claimed(fourth))).isFalse();
+    }
+
+    /** The first of two discards is an earlier release's. */
+    @Test
+    void aDiscardWithoutARecordExcusesTheNextCopy() throws SQLException {
+        operations.discard(parkSorted(SHOP, 2), WHY);
+        tables.execute("UPDATE outbox_audit SET copy_sequence = NULL, origin_source = NULL, origin_sequence = NULL");
+        operations.discard(parkSorted("/other", 1), WHY);
+
+        assertThat(parking.followsSkip(claimed(parkSorted(SHOP, 3)))).isTrue();
+    }
+
+    @Test
+    void aDiscardOnOlderTablesExcusesTheNextCopy() throws SQLException {
+        SchemaVersions.undoFifth(owner(), TableNames.DEFAULT);
+        try {
+            assertThat(operations.discard(parkSorted(SHOP, 2), WHY).done()).isTrue();
+            UUID next = parkSorted(SHOP, 3);
+
+            assertThat(parking.followsSkip(claimed(next))).isTrue();
+            assertThat(parking.followsSkip(claimed(parkSorted(SHOP, 5)))).isFalse();
+        } finally {
+            new Schema(owner(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        }
+    }
+}

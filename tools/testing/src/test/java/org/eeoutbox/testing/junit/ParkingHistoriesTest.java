@@ -1,0 +1,190 @@
+package org.eeoutbox.testing.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.testing.junit.Nodes.eventually;
+import static org.eeoutbox.testing.junit.Records.at;
+import static org.eeoutbox.testing.junit.Records.foreign;
+import static org.eeoutbox.testing.junit.Records.paid;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.operations.Intent;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Parking on a broker's channel, with gaps, duplicates and operators. */
+@OutboxTest(
+        beans = ParkingHistoriesTest.App.class,
+        config = {
+            "outbox.attempts.min-delay=1ms",
+            "outbox.inbox.strict.order=reject",
+            "mp.messaging.incoming.strict.connector=smallrye-kafka",
+            "mp.messaging.incoming.plain.connector=smallrye-kafka",
+            "outbox.consumer.payments.on-failure=quarantine",
+            "outbox.consumer.strict.on-failure=quarantine",
+            "outbox.consumer.plain.on-failure=quarantine"
+        })
+public class ParkingHistoriesTest {
+
+    static final Set<String> FAILING = ConcurrentHashMap.newKeySet();
+    private static final Intent WHY = Intent.because("test");
+
+    public static class App {
+        @ConsumedEvent(type = "paid")
+        public record Paid(String name) {}
+
+        @ApplicationScoped
+        public static class Consumers {
+            @Incoming("payments")
+            @Idempotent("billing")
+            public void billing(Paid event) {
+                work(event);
+            }
+
+            @Incoming("strict")
+            @Idempotent("strict")
+            public void strict(Paid event) {
+                work(event);
+            }
+
+            @Incoming("plain")
+            public void plain(Paid event) {
+                work(event);
+            }
+
+            private static void work(Paid event) {
+                if (FAILING.contains(event.name())) {
+                    throw new IllegalStateException("Cannot process " + event.name());
+                }
+                Effects.add(event.name());
+            }
+        }
+    }
+
+    @Inject
+    TestOutbox outbox;
+
+    @Inject
+    @Any
+    Instance<Object> beans;
+
+    private Nodes nodes;
+    private Nodes.Node node;
+
+    @BeforeEach
+    void prepare() {
+        Effects.create();
+        FAILING.clear();
+        nodes = new Nodes(beans);
+        node = nodes.start();
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    /** Returns when all are acked, and the relay has nothing left to try. */
+    private void receive(String channel, Envelope... events) {
+        List<String> acked = node.receive(channel, List.of(events));
+        eventually().until(() -> acked.size() == events.length);
+        settle();
+    }
+
+    private static void settle() {
+        String work = "SELECT id FROM outbox_event UNION ALL SELECT id FROM outbox_waiting WHERE reason <> 'blocked'";
+        eventually()
+                .during(Duration.ofMillis(300))
+                .until(() -> Effects.strings(work).isEmpty());
+    }
+
+    private static List<UUID> quarantined() {
+        return Effects.strings("SELECT id FROM outbox_quarantine ORDER BY position").stream()
+                .map(UUID::fromString)
+                .toList();
+    }
+
+    private static String errors() {
+        return "in quarantine: " + Effects.strings("SELECT error FROM outbox_quarantine");
+    }
+
+    private void fixAndRepublish() {
+        FAILING.clear();
+        quarantined().forEach(id -> outbox.operations().republish(id, WHY));
+        settle();
+    }
+
+    private void discard() {
+        assertThat(outbox.operations().discard(quarantined().get(0), WHY).done())
+                .isTrue();
+        settle();
+    }
+
+    /** The topic was recreated, or the consumer has moved to a mirror, while an event was in quarantine. */
+    @Test
+    void aSuccessorWaitsAlthoughItsOffsetIsLower() {
+        FAILING.add("a2");
+        receive("payments", at(5000, paid("a", 1)), at(5001, paid("a", 2)));
+        receive("payments", at(0, paid("a", 3)));
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).containsExactly("a1", "a2", "a3");
+    }
+
+    /** The broker has lost a2, and the producer replays it. */
+    @ParameterizedTest(name = "on Kafka: {0}")
+    @ValueSource(booleans = {false, true})
+    void theMissingEventClosesAGap(boolean kafka) {
+        long offset = 0;
+        for (int sequence : List.of(1, 3, 4, 2)) {
+            receive("strict", kafka ? at(offset++, paid("a", sequence)) : paid("a", sequence));
+        }
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a2", "a3", "a4");
+    }
+
+    /** With duplicates, the relay has crashed between the ack and the settlement of a1 and a2. */
+    @ParameterizedTest(name = "with duplicates: {0}")
+    @ValueSource(booleans = {false, true})
+    void aDiscardShowsNoGap(boolean duplicates) {
+        FAILING.add("a2");
+        receive("strict", at(0, paid("a", 1)), at(1, paid("a", 2)));
+        if (duplicates) {
+            receive("strict", at(2, paid("a", 1)), at(3, paid("a", 2)));
+        }
+        receive("strict", at(4, paid("a", 3)));
+
+        discard();
+
+        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a3");
+    }
+
+    /** A stream processor copies its input's headers to each record that it derives. */
+    @Test
+    void differentRecordsWithOneIdReachAConsumerWithoutTheInbox() {
+        receive("plain", at(0, foreign("1", "a", "line1")), at(1, foreign("1", "b", "line2")));
+        FAILING.addAll(List.of("line3", "line4"));
+        receive("plain", at(2, foreign("2", "a", "line3")), at(3, foreign("2", "b", "line4")));
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).containsExactlyInAnyOrder("line1", "line2", "line3", "line4");
+    }
+}
