@@ -10,7 +10,7 @@
 
   <artifactId>outbox-kafka</artifactId>
   <name>EE Outbox Kafka</name>
-  <description>A Kafka connector that pipelines the events of an aggregate.</description>
+  <description>A Kafka connector that publishes and consumes with the plain Kafka client.</description>
 
   <properties>
     <automatic.module.name>org.eeoutbox.kafka</automatic.module.name>
@@ -29,7 +29,8 @@
     <dependency>
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-ejb-relay</artifactId>
-      <scope>runtime</scope>
+      <!-- Each starter brings its variant. -->
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

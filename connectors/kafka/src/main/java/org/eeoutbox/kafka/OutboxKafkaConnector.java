@@ -2,6 +2,7 @@ package org.eeoutbox.kafka;
 
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,24 +12,51 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eclipse.microprofile.reactive.messaging.spi.IncomingConnectorFactory;
 import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
+import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
+import org.eeoutbox.internal.connector.ReceiverStatus;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.SendBatch;
 
-/** Publishes the outbox's events with a {@code KafkaProducer} per channel. Wiring needs no broker. Thread-safe. */
+/** Publishes the outbox's events and consumes topics, with one Kafka client per channel. Wiring needs no broker. Thread-safe. */
 @ApplicationScoped
 @Connector(OutboxKafkaConnector.NAME)
-public class OutboxKafkaConnector implements OutgoingConnectorFactory {
+public class OutboxKafkaConnector implements IncomingConnectorFactory, OutgoingConnectorFactory {
 
     static final String NAME = "outbox-kafka";
 
     private final List<KafkaPublisher> publishers = new CopyOnWriteArrayList<>();
     private final List<SerializingStage> stages = new CopyOnWriteArrayList<>();
+    private final List<KafkaReceiver> receivers = new CopyOnWriteArrayList<>();
+    private final Receivers status = new Receivers();
 
     /** For the container. */
     public OutboxKafkaConnector() {}
+
+    /** Each subscriber becomes a member of the channel's group. */
+    @Override
+    public PublisherBuilder<? extends Message<?>> getPublisherBuilder(Config config) {
+        ClassLoader loader = ApplicationLoader.of(OutboxKafkaConnector.class);
+        String servers = ConfigProvider.getConfig(loader)
+                .getOptionalValue("kafka.bootstrap.servers", String.class)
+                .orElse("localhost:9092");
+        ReceiverSettings settings = new ReceiverSettings(config, servers);
+        RecordDecoder.check(settings);
+        KafkaReceiver.loadProtocol();
+        return ReactiveStreams.<Message<Object>>fromPublisher(subscriber -> {
+            KafkaReceiver receiver = new KafkaReceiver(settings, subscriber, status, loader);
+            receivers.add(receiver);
+            receiver.start();
+        });
+    }
+
+    @Produces
+    ReceiverStatus status() {
+        return status;
+    }
 
     /** Demand is unbounded, because the relay limits its sends in flight. */
     @Override
@@ -58,8 +86,10 @@ public class OutboxKafkaConnector implements OutgoingConnectorFactory {
 
     @PreDestroy
     void close() {
+        receivers.forEach(KafkaReceiver::cancel); // They commit and leave their groups side by side.
         stages.forEach(SerializingStage::close);
         publishers.forEach(KafkaPublisher::close);
+        receivers.forEach(KafkaReceiver::awaitEnd);
     }
 
     private record Single(Message<?> message) implements SendBatch {

@@ -43,11 +43,20 @@ final class Node implements AutoCloseable {
         engine.start();
     }
 
+    <T> T bean(Class<T> type) {
+        return container.select(type).get();
+    }
+
     /** Stops the consumers and then the connector, as an undeployment does. */
     @Override
     public void close() {
+        close(Duration.ofSeconds(1), () -> {});
+    }
+
+    /** The action runs once the stop has begun. */
+    void close(Duration grace, Runnable meanwhile) {
         if (container.isRunning()) {
-            engine.stop(Duration.ofSeconds(1), () -> {});
+            engine.stop(grace, meanwhile);
             container.close();
         }
     }

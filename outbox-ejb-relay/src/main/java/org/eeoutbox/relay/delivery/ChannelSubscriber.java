@@ -242,6 +242,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         }
 
         private Job.Next drop() {
+            stalls.clear(this);
             return Job.Next.finish(() -> window.drop(slot));
         }
 

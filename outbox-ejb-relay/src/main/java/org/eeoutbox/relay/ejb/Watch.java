@@ -17,6 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -42,6 +45,7 @@ import org.eeoutbox.relay.metrics.RecentActivity;
 import org.eeoutbox.relay.metrics.RelayMetrics;
 import org.eeoutbox.relay.tracing.CallSpans;
 import org.eeoutbox.relay.tracing.SendSpans;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.InboxCounts;
@@ -71,6 +75,7 @@ class Watch implements RelayStatus {
     private volatile RecentActivity activity;
     private volatile DeliveryEngine delivery;
     private volatile ConsumerMetrics calls;
+    private volatile ReceiverWatch receivers = new ReceiverWatch(List.of());
 
     @Override
     public Map<String, RelayStatus.Channel> channels() {
@@ -84,7 +89,9 @@ class Watch implements RelayStatus {
 
     @Override
     public List<StalledConsumer> stalledConsumers() {
-        return delivery == null ? List.of() : delivery.stalledConsumers();
+        return Stream.concat(
+                        receivers.stalled(), delivery == null ? Stream.empty() : delivery.stalledConsumers().stream())
+                .toList();
     }
 
     /** Watches the typed consumers too. To be called first. */
@@ -97,6 +104,7 @@ class Watch implements RelayStatus {
     /** This node only stores events. */
     void withoutRelay() {
         health.health().started(null);
+        watchReceivers();
         startMetrics(Set.of(), found -> {});
     }
 
@@ -117,6 +125,7 @@ class Watch implements RelayStatus {
                 surroundings);
         vitals = now;
         health.health().started(now);
+        watchReceivers();
         startMetrics(channels, found -> {
             show(found, channels, states, view);
             found.gauge(Metric.THROTTLE_LIMIT, throttle::limit);
@@ -134,6 +143,15 @@ class Watch implements RelayStatus {
         return listeners;
     }
 
+    private void watchReceivers() {
+        receivers = ReceiverWatch.find(beans);
+        boolean affectsReadiness = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(Watch.class)))
+                .text("outbox.health.channels")
+                .filter("readiness"::equalsIgnoreCase)
+                .isPresent();
+        health.health().receivers(receivers::states, affectsReadiness);
+    }
+
     private void startMetrics(Set<String> channels, Consumer<Meter> more) {
         optional("metrics", this::findMeter).ifPresent(found -> {
             try {
@@ -144,6 +162,7 @@ class Watch implements RelayStatus {
                 metrics = started;
                 measureCalls();
                 showConsumers();
+                receivers.showLag(found);
                 RelayLog.METRICS.log(found.name());
             } catch (RuntimeException e) {
                 // As where another application on this server has the same metric with other labels.
@@ -251,6 +270,7 @@ class Watch implements RelayStatus {
     }
 
     void end() {
+        receivers.hideLag();
         if (meter != null) {
             meter.close();
         }

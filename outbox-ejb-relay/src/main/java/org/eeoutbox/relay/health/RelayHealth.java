@@ -3,6 +3,8 @@ package org.eeoutbox.relay.health;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
+import org.eeoutbox.internal.connector.ReceiverStatus.State;
 import org.eeoutbox.internal.relay.SlowCall;
 
 /** The health of this application's relay, whether it runs or not. Safe for use by several threads. */
@@ -12,6 +14,8 @@ public final class RelayHealth {
     private volatile boolean off;
     private volatile String log;
     private volatile Supplier<List<SlowCall>> slowCalls = List::of;
+    private volatile Supplier<List<State>> receivers = List::of;
+    private volatile boolean receiversAffectReadiness;
 
     RelayHealth() {}
 
@@ -43,8 +47,27 @@ public final class RelayHealth {
         slowCalls = calls;
     }
 
+    /**
+     * Lists incoming channels in the details. One that only a restart can repair makes the liveness check DOWN.
+     *
+     * @param states what their connectors report
+     * @param affectReadiness whether one that receives nothing makes the check of the channels DOWN
+     */
+    public void receivers(Supplier<List<State>> states, boolean affectReadiness) {
+        receiversAffectReadiness = affectReadiness;
+        receivers = states;
+    }
+
     Verdict live() {
-        return of(Vitals::live, true);
+        Verdict verdict = of(Vitals::live, true);
+        for (State state : receivers.get()) {
+            verdict = state.condition() == Condition.DEAD ? with(verdict, state, false) : verdict;
+        }
+        return verdict;
+    }
+
+    private static Verdict with(Verdict verdict, State state, boolean up) {
+        return new Verdict(verdict.up() && up, verdict.data()).with("incoming " + state.channel(), state.text());
     }
 
     Verdict ready() {
@@ -54,6 +77,9 @@ public final class RelayHealth {
 
     Verdict channels() {
         Verdict verdict = of(Vitals::channels, true);
+        for (State state : receivers.get()) {
+            verdict = with(verdict, state, state.condition() == Condition.WORKING || !receiversAffectReadiness);
+        }
         for (SlowCall call : slowCalls.get()) {
             String subject = "consumer " + call.consumer();
             if (!verdict.data().containsKey(subject)) {

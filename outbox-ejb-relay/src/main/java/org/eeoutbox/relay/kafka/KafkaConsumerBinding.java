@@ -43,7 +43,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
                 new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));
         defaults.putAll(KafkaBinding.loginDefaults(
                 name -> Optional.ofNullable(incoming.attributes().get(name))));
-        if (!incoming.connector().contains("liberty")) {
+        if (!incoming.connector().contains("liberty") && !KafkaBinding.isOwn(incoming.connector())) {
             // The inbox reads CloudEvents itself; the connector's dead letter of a structured one would lose its body.
             defaults.put("cloud-events", "false");
             // With the default, the first event after a pause can be a second late.

@@ -73,6 +73,14 @@ public enum Metric {
             "Time from an event's occurrence until the consumer has processed it",
             "channel",
             "consumer"),
+    /** From a partition's first unfinished record to its end; only while this node owns it. */
+    PARTITION_LAG(
+            Kind.GAUGE,
+            "outbox.consumer.partition.lag",
+            "Offsets from a partition's first unfinished record to its end",
+            "channel",
+            "topic",
+            "partition"),
     /** Calls that are still running. */
     SLOW_CALLS(
             Kind.GAUGE,

@@ -1,0 +1,113 @@
+package org.eeoutbox.kafka;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.eeoutbox.internal.log.Causes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits one consumer's offsets, also unchanged ones, because a successful commit proves that it is still in its group. A
+ * node that was frozen or cut off learns of its expulsion only later, so its partitions count as its own only for a session
+ * timeout after such a proof. Confined to the polling thread, except for {@link #holdsLease}.
+ */
+final class Commits {
+
+    private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
+
+    private final Consumer<?, ?> consumer;
+    private final String channel;
+    private final boolean enabled;
+    private final long intervalNanos;
+    private final long leaseNanos;
+    private volatile long provenAt = System.nanoTime();
+    private long sentAt = provenAt;
+    private boolean awaitsResponse;
+    private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
+    private @Nullable Throwable failure;
+
+    Commits(Consumer<?, ?> consumer, ReceiverSettings settings) {
+        this.consumer = consumer;
+        this.channel = settings.channel();
+        this.enabled = settings.commitsOffsets();
+        this.intervalNanos = settings.millis("auto.commit.interval.ms").toNanos();
+        this.leaseNanos = settings.millis("session.timeout.ms").toNanos();
+    }
+
+    boolean holdsLease() {
+        return !enabled || System.nanoTime() - provenAt < leaseNanos;
+    }
+
+    /** Whether the group's coordinator has been silent for long enough to report it. */
+    boolean isOverdue() {
+        // Partitions that stay keep working during a rebalance, which may wait for a dead member.
+        boolean silent =
+                System.nanoTime() - provenAt >= OVERDUE_NANOS && !(failure instanceof RebalanceInProgressException);
+        return silent || !holdsLease();
+    }
+
+    /** Why the last commit has failed; null if it has not. */
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    /** Joining the group is a proof too. */
+    void joined() {
+        provenAt = System.nanoTime();
+        committed = Map.of();
+    }
+
+    /** Without commits, another response is the only sign that Kafka is reachable. */
+    void brokersResponded() {
+        if (!enabled) {
+            provenAt = System.nanoTime();
+        }
+    }
+
+    void commitIfDue(Partitions partitions) {
+        long now = System.nanoTime();
+        boolean renews = now - sentAt >= Math.min(RENEWAL_NANOS, leaseNanos / 4);
+        if (awaitsResponse ? now - sentAt < leaseNanos : !renews && now - sentAt < intervalNanos) {
+            return;
+        }
+        Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions.all());
+        if (!enabled || offsets.isEmpty() || (!renews && offsets.equals(committed))) {
+            return;
+        }
+        sentAt = now;
+        awaitsResponse = true;
+        consumer.commitAsync(offsets, (unused, cause) -> responded(offsets, now, cause));
+    }
+
+    private void responded(
+            Map<TopicPartition, OffsetAndMetadata> offsets, long requestedAt, @Nullable Exception cause) {
+        awaitsResponse = false;
+        failure = cause == null ? null : Causes.of(cause).reduce(cause, (outer, inner) -> inner);
+        if (cause == null) {
+            committed = offsets;
+            provenAt = requestedAt - provenAt > 0 ? requestedAt : provenAt;
+        }
+    }
+
+    /** Blocks, so that the partitions' next owner finds the offsets. */
+    void commitLast(List<Partition> partitions) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions);
+        if (!enabled || committed.entrySet().containsAll(offsets.entrySet())) {
+            return;
+        }
+        try {
+            consumer.commitSync(offsets, LAST_COMMIT);
+        } catch (KafkaException e) {
+            KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), e.toString());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package org.eeoutbox.kafka;
+
+import java.lang.System.Logger.Level;
+import org.eeoutbox.internal.log.LogMessage;
+
+/** The log messages of incoming channels. The relay logs failed sends. */
+enum KafkaLog implements LogMessage {
+    ASSIGNED(520, Level.INFO, "Channel '%s' is in the Kafka group '%s', and consumes the partitions %s."),
+    FAILING(521, Level.WARNING, "Channel '%s' is not receiving from Kafka, and keeps trying: %s"),
+    RECOVERED(522, Level.INFO, "Channel '%s' is receiving from Kafka again."),
+    DEAD(523, Level.ERROR, "Channel '%s' has stopped receiving from Kafka: %s"),
+    REREADING(524, Level.WARNING, "Channel '%s' will read the record at offset %d of %s again, because %s."),
+    UNCOMMITTED(
+            525,
+            Level.WARNING,
+            "Channel '%s' could not commit its offsets in %s, so finished events may come again: %s"),
+    STILL_RUNNING(
+            526,
+            Level.WARNING,
+            "Channel '%s' gives up the partitions %s while calls are still running. Their next owner repeats these events."),
+    UNREADABLE(527, Level.WARNING, "Channel '%s' cannot deserialize the record at offset %d of %s, and %s it.");
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    private final Definition definition;
+
+    KafkaLog(int id, Level level, String format) {
+        definition = new Definition("org.eeoutbox.kafka", id, level, format);
+    }
+
+    @Override
+    public Definition definition() {
+        return definition;
+    }
+}

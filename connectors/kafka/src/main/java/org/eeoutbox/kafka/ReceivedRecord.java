@@ -1,0 +1,59 @@
+package org.eeoutbox.kafka;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.connector.Assignment;
+import org.jspecify.annotations.Nullable;
+
+/** A record as a message, which unwraps to its {@code ConsumerRecord}. Only its first ack or nack counts. */
+final class ReceivedRecord implements Message<Object>, Assignment.Member {
+
+    private final ConsumerRecord<?, ?> record;
+    private final Messages.Outcome outcome;
+    private final AtomicBoolean responded = new AtomicBoolean();
+
+    ReceivedRecord(ConsumerRecord<?, ?> record, Messages.Outcome outcome) {
+        this.record = record;
+        this.outcome = outcome;
+    }
+
+    void reread(String why, Throwable cause) {
+        outcome.reread(why, cause);
+    }
+
+    @Override
+    public @Nullable Object getPayload() {
+        return record.value();
+    }
+
+    @Override
+    public Assignment assignment() {
+        return outcome.partition().assignment();
+    }
+
+    @Override
+    public Supplier<CompletionStage<Void>> getAck() {
+        return () -> {
+            if (responded.compareAndSet(false, true)) {
+                outcome.ack();
+            }
+            return CompletableFuture.completedFuture(null);
+        };
+    }
+
+    @Override
+    public Function<Throwable, CompletionStage<Void>> getNack() {
+        return reason ->
+                responded.compareAndSet(false, true) ? outcome.nack(reason) : CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public <C> C unwrap(Class<C> type) {
+        return type == ConsumerRecord.class ? type.cast(record) : Message.super.unwrap(type);
+    }
+}

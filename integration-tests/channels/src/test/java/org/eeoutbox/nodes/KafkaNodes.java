@@ -1,0 +1,110 @@
+package org.eeoutbox.nodes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.eeoutbox.nodes.TwoNodes.INCOMING;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.eeoutbox.internal.connector.ReceiverStatus;
+import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.nodes.Node.Step;
+import org.eeoutbox.testing.internal.RelayContainer;
+
+/** One test's topic of two partitions, and the nodes that consume it through outbox-kafka in a group of the same name. */
+final class KafkaNodes implements AutoCloseable {
+
+    final String topic = "steps-" + UUID.randomUUID();
+    final Map<String, String> settings = new HashMap<>(Map.of(
+            "outbox.relay", "off",
+            "outbox.attempts.min-delay", "50ms",
+            "outbox.attempts.max-delay", "200ms"));
+
+    final Admin admin;
+    private final KafkaBroker broker;
+    private final KafkaProducer<String, byte[]> producer;
+    private final List<Node> nodes = new ArrayList<>();
+
+    KafkaNodes(KafkaBroker broker) {
+        this.broker = broker;
+        broker.createTopic(topic, 2);
+        admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
+        producer = producer(Map.of());
+        set("connector", "outbox-kafka");
+        set("bootstrap.servers", broker.bootstrapServers());
+        set("topic", topic);
+        set("group.id", topic);
+        set("auto.commit.interval.ms", "100");
+    }
+
+    void set(String attribute, String value) {
+        settings.put(INCOMING + attribute, value);
+    }
+
+    KafkaProducer<String, byte[]> producer(Map<String, Object> properties) {
+        Map<String, Object> all = new HashMap<>(properties);
+        all.put("bootstrap.servers", broker.bootstrapServers());
+        all.put("linger.ms", 0);
+        return new KafkaProducer<>(all, new StringSerializer(), new ByteArraySerializer());
+    }
+
+    ProducerRecord<String, byte[]> record(int partition, Step step, int padding) {
+        String json = "{\"aggregate\":\"%s\",\"number\":%d}".formatted(step.aggregate(), step.number());
+        return new ProducerRecord<>(topic, partition, step.aggregate(), (json + " ".repeat(padding)).getBytes(UTF_8));
+    }
+
+    /** Publishes an aggregate's events with these numbers, both inclusive. */
+    void publish(int partition, String aggregate, int first, int last) throws ExecutionException, InterruptedException {
+        for (int number = first; number <= last; number++) {
+            producer.send(record(partition, new Step(aggregate, number), 0)).get();
+        }
+    }
+
+    Node start(Consumer<Step> work) {
+        Node node = new Node(true, settings, (self, step) -> work.accept(step));
+        nodes.add(node);
+        return node;
+    }
+
+    /** Zero if the group has none. */
+    long committed(int partition) throws ExecutionException, InterruptedException {
+        OffsetAndMetadata offset = admin.listConsumerGroupOffsets(topic)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(new TopicPartition(topic, partition));
+        return offset == null ? 0 : offset.offset();
+    }
+
+    static ReceiverStatus.State state(Node node) {
+        return node.bean(ReceiverStatus.class).states().get(0);
+    }
+
+    /** By partition; NaN for one that the node does not own. */
+    static double lag(Node node, int partition) {
+        Map<Integer, DoubleSupplier> lags = new ConcurrentHashMap<>();
+        node.bean(ReceiverStatus.class).watchLag((channel, name, number, lag) -> lags.put(number, lag));
+        return lags.getOrDefault(partition, () -> Double.NaN).getAsDouble();
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(Node::close);
+        producer.close(Duration.ZERO);
+        admin.close(Duration.ZERO);
+        RelayContainer.releaseConfig();
+    }
+}
