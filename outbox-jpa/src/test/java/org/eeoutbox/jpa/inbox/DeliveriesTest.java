@@ -1,0 +1,55 @@
+package org.eeoutbox.jpa.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.spi.InboxCounts.Kind;
+import org.junit.jupiter.api.Test;
+
+class DeliveriesTest {
+
+    private static final ReceivedEvent EVENT =
+            new ReceivedEvent("e1", Optional.of(new Position("/shop", "order", "7", 3, OptionalLong.of(2))));
+
+    private final Deliveries deliveries = new Deliveries(List.of("billing"), () -> 0);
+
+    @Test
+    void aConsumerIsFailingUntilAnEventIsProcessedOrSkipped() {
+        for (Kind failure : List.of(Kind.FAILED, Kind.REJECTED)) {
+            for (Kind success : List.of(Kind.PROCESSED, Kind.REPEAT)) {
+                deliveries.add("billing", failure);
+                deliveries.add("billing", Kind.GAP);
+                deliveries.add("billing", Kind.INVERSION);
+                assertThat(deliveries.isFailing("billing")).isTrue();
+
+                deliveries.add("billing", success);
+                assertThat(deliveries.isFailing("billing")).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void arrivalsOutOfOrderAreCountedByKind() {
+        assertThat(deliveries.consumers()).containsExactly("billing");
+
+        deliveries.arrived(EVENT, "billing", Arrival.IN_ORDER);
+        deliveries.arrived(EVENT, "billing", Arrival.REPEAT);
+
+        assertThat(deliveries.count("billing", Kind.REPEAT)).isEqualTo(1);
+        assertThat(deliveries.count("billing", Kind.GAP)).isZero();
+        assertThat(deliveries.count("unknown", Kind.REPEAT)).isZero();
+    }
+
+    @Test
+    void aRejectionNamesTheMissingEventAndTheSetting() {
+        assertThat(deliveries.rejection(EVENT, "billing", Arrival.GAP))
+                .contains(
+                        "Event e1, sequence 3 of order 7,",
+                        "before its predecessor, sequence 2",
+                        "outbox.inbox.billing.order");
+    }
+}
