@@ -120,6 +120,11 @@ final class Nodes implements AutoCloseable {
                 .pollInSameThread();
     }
 
+    /** From now on relays work only when they are woken. */
+    void stopPolling() {
+        heartbeat.cancel(false);
+    }
+
     Node start() {
         Node node = new Node();
         running.add(node);

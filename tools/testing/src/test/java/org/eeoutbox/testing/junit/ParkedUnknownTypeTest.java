@@ -7,7 +7,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two releases of one application. The second gets the copy that the first has quarantined. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
@@ -79,21 +83,45 @@ public class ParkedUnknownTypeTest {
         @Any
         Instance<Object> beans;
 
-        @Test
-        void theRepublishedEventReachesItOrStays(TestOutbox outbox) {
+        private List<String> effectsOf(OutboxMessage parked) {
             Effects.create();
             try (Nodes nodes = new Nodes(beans)) {
+                beans.select(Parking.class).get().park(UUID.randomUUID(), parked, false, null);
                 nodes.start();
-                beans.select(Parking.class).get().park(UUID.randomUUID(), copy, false, null);
                 eventually()
                         .until(() ->
                                 Effects.strings("SELECT id FROM outbox_event").isEmpty());
-
-                assertThat(Effects.strings("SELECT name FROM effect UNION ALL SELECT type FROM outbox_waiting"
-                                + " UNION ALL SELECT type FROM outbox_quarantine"))
-                        .as("published: " + Effects.strings("SELECT channel FROM outbox_published"))
-                        .containsExactly("refunded");
+                return Effects.all();
             }
+        }
+
+        /** The copy with another reason for being there, or with none, as an earlier release has parked it. */
+        private OutboxMessage because(Map<String, String> purpose) {
+            OutboxMessage.Builder message = OutboxMessage.about(copy.aggregateType(), copy.aggregateId())
+                    .channel("payments@billing")
+                    .type(copy.type())
+                    .payload(copy.payload().orElseThrow());
+            Map<String, String> headers = new HashMap<>(copy.headers());
+            assertThat(headers.remove("outbox.unknown-to")).isEqualTo("billing");
+            headers.putAll(purpose);
+            headers.forEach(message::header);
+            return message.build();
+        }
+
+        @Test
+        void theRepublishedEventReachesIt() {
+            assertThat(effectsOf(copy)).containsExactly("refunded");
+        }
+
+        @Test
+        void anEarlierReleasesCopyReachesIt() {
+            assertThat(effectsOf(because(Map.of()))).containsExactly("refunded");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"outbox.taken-by, refunds", "outbox.unknown-to, 'billing,refunds'"})
+        void aConsumerThatGotTheEventOrACopyOfItsOwnGetsNoOther(String header, String value) {
+            assertThat(effectsOf(because(Map.of(header, value)))).isEmpty();
         }
     }
 }

@@ -10,7 +10,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Parking on a broker's channel, with gaps, duplicates and operators. */
@@ -36,7 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
             "mp.messaging.incoming.plain.connector=smallrye-kafka",
             "outbox.consumer.payments.on-failure=quarantine",
             "outbox.consumer.strict.on-failure=quarantine",
-            "outbox.consumer.plain.on-failure=quarantine"
+            "outbox.consumer.plain.on-failure=quarantine",
+            "mp.messaging.incoming.lossy.connector=smallrye-kafka",
+            "outbox.consumer.lossy.on-failure=skip"
         })
 public class ParkingHistoriesTest {
 
@@ -58,6 +60,12 @@ public class ParkingHistoriesTest {
             @Incoming("strict")
             @Idempotent("strict")
             public void strict(Paid event) {
+                work(event);
+            }
+
+            @Incoming("lossy")
+            @Idempotent("strict")
+            public void lossy(Paid event) {
                 work(event);
             }
 
@@ -107,9 +115,7 @@ public class ParkingHistoriesTest {
 
     private static void settle() {
         String work = "SELECT id FROM outbox_event UNION ALL SELECT id FROM outbox_waiting WHERE reason <> 'blocked'";
-        eventually()
-                .during(Duration.ofMillis(300))
-                .until(() -> Effects.strings(work).isEmpty());
+        eventually().until(() -> Effects.strings(work).isEmpty());
     }
 
     private static List<UUID> quarantined() {
@@ -124,8 +130,11 @@ public class ParkingHistoriesTest {
 
     private void fixAndRepublish() {
         FAILING.clear();
-        quarantined().forEach(id -> outbox.operations().republish(id, WHY));
-        settle();
+        // An event can use up its attempts before its predecessor has been retried.
+        for (int round = 0; round < 5; round++) {
+            quarantined().forEach(id -> outbox.operations().republish(id, WHY));
+            settle();
+        }
     }
 
     private void discard() {
@@ -146,18 +155,101 @@ public class ParkingHistoriesTest {
         assertThat(Effects.all()).containsExactly("a1", "a2", "a3");
     }
 
-    /** The broker has lost a2, and the producer replays it. */
-    @ParameterizedTest(name = "on Kafka: {0}")
-    @ValueSource(booleans = {false, true})
-    void theMissingEventClosesAGap(boolean kafka) {
+    @Test
+    void aRecordWithoutASequenceWaitsInARecreatedTopicToo() {
+        FAILING.add("old");
+        receive("plain", at(5000, 1, foreign("1", "a", "old")), at(0, 2, foreign("2", "a", "new")));
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).containsExactly("old", "new");
+    }
+
+    /** Without offsets, a1 cannot be told from a redelivery. */
+    @Test
+    void anEventDoesNotPassAnEarlierOneThatIsParkedBehindALaterOne() {
+        FAILING.addAll(List.of("a5", "a1"));
+        receive("plain", paid("a", 5), paid("a", 1), paid("a", 3));
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).containsExactly("a5", "a1", "a3");
+    }
+
+    /** The broker has lost events, and the producer replays them. */
+    @ParameterizedTest(name = "{0}, on Kafka: {1}, failing: {2}")
+    @CsvSource({
+        "1 3 4 2 5, false, none",
+        "1 3 4 2 5, true, none",
+        "1 3 4 2 5, true, a2",
+        "1 5 4 3 2, true, none",
+        "1 3 5 4 2, false, a4"
+    })
+    void theMissingEventClosesAGap(String arrivals, boolean kafka, String failing) {
+        FAILING.add(failing);
         long offset = 0;
-        for (int sequence : List.of(1, 3, 4, 2)) {
-            receive("strict", kafka ? at(offset++, paid("a", sequence)) : paid("a", sequence));
+        for (String sequence : arrivals.split(" ", -1)) {
+            Envelope event = paid("a", Long.parseLong(sequence));
+            receive("strict", kafka ? at(offset++, event) : event);
         }
 
         fixAndRepublish();
 
-        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a2", "a3", "a4");
+        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a2", "a3", "a4", "a5");
+    }
+
+    @Test
+    void aLateEventDoesNotPassTheQueueWhenTheInboxHasForgottenItsAggregate() {
+        FAILING.add("a1");
+        receive("strict", paid("a", 1), paid("a", 3));
+        Effects.update("DELETE FROM outbox_inbox_sequence");
+        receive("strict", paid("a", 2));
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
+    void aRedeliveryOfParkedEventsCallsNobody() {
+        FAILING.add("a1");
+        receive("strict", at(0, paid("a", 1)), at(1, paid("a", 2)));
+        FAILING.clear();
+
+        receive("strict", at(0, paid("a", 1)), at(1, paid("a", 2)));
+
+        assertThat(Effects.all()).isEmpty();
+        assertThat(outbox.pending()).hasSize(1);
+    }
+
+    @Test
+    void aDiscardEndsTheWaitForAnEventThatIsLostForGood() {
+        receive("strict", paid("a", 1), paid("a", 3), paid("a", 4));
+
+        discard();
+
+        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a4");
+    }
+
+    @Test
+    void aDiscardDoesNotHideTheGapBehindIt() {
+        FAILING.add("a2");
+        receive("strict", paid("a", 1), paid("a", 2), paid("a", 4));
+        discard();
+        receive("strict", paid("a", 3));
+
+        fixAndRepublish();
+
+        assertThat(Effects.all()).as(errors()).containsExactly("a1", "a3", "a4");
+    }
+
+    @Test
+    void theSuccessorsOfASkippedEventAreNotSkippedForItsGap() {
+        FAILING.add("a2");
+
+        receive("lossy", paid("a", 1), paid("a", 2), paid("a", 3));
+
+        assertThat(Effects.all()).containsExactly("a1", "a3");
     }
 
     /** With duplicates, the relay has crashed between the ack and the settlement of a1 and a2. */

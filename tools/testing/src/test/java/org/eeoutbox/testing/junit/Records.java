@@ -13,7 +13,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 /** Builds received events, with or without a place in a Kafka partition. */
 final class Records {
 
-    private record Placed(EventMetadata event, long offset) implements EventMetadata, BrokerRecord {
+    private record Placed(EventMetadata event, long offset, long timestamp) implements EventMetadata, BrokerRecord {
         @Override
         public Optional<String> attribute(String name) {
             return event.attribute(name);
@@ -31,7 +31,15 @@ final class Records {
 
         @Override
         public Map<String, String> details() {
-            return Map.of("topic", "payments", "partition", "0", "offset", Long.toString(offset));
+            return Map.of(
+                    "topic",
+                    "payments",
+                    "partition",
+                    "0",
+                    "offset",
+                    Long.toString(offset),
+                    "timestamp",
+                    Long.toString(timestamp));
         }
     }
 
@@ -65,7 +73,11 @@ final class Records {
     }
 
     static Envelope at(long offset, Envelope event) {
-        return new Envelope(new Placed(event.metadata(), offset), event.payload());
+        return at(offset, 0, event);
+    }
+
+    static Envelope at(long offset, long timestamp, Envelope event) {
+        return new Envelope(new Placed(event.metadata(), offset, timestamp), event.payload());
     }
 
     private static byte[] payload(String name) {
