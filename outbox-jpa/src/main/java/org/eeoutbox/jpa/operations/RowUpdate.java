@@ -23,7 +23,7 @@ record RowUpdate(UUID id, List<String> assignments, List<@Nullable Object> value
         if (state != EventState.PENDING) {
             return update(sql, Place.of(state).table());
         }
-        // No role may update outbox_event, so the row makes a round trip within the transaction.
+        // Operators may not update outbox_event, so the row makes a round trip within the transaction.
         sql.update(
                 "INSERT INTO outbox_waiting (" + ALL + ", reason) SELECT " + ALL + ", '" + Waiting.BLOCKED
                         + "' FROM outbox_event" + BY_ID,
