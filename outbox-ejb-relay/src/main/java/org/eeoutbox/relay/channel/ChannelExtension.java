@@ -23,36 +23,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
-import org.eeoutbox.relay.consumer.ConsumerLog;
-import org.eeoutbox.relay.consumer.ConsumerRoutes;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.messaging.MessagingDefaults;
 import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.BoundChannel;
 
 /**
- * Finds the channels that the application's events leave through, checks them and the relay's own settings, and gives
- * each channel an emitter or a direct connection. What is wrong fails the deployment. A container service; not for use by applications.
+ * Collects the facts about an application's channels, has them {@linkplain ChannelPlanner planned}, and wires the plan.
+ * What is wrong fails the deployment. A container service; not for use by applications.
  */
 public class ChannelExtension implements Extension {
-
-    private static final boolean MESSAGING_IS_THERE = messagingIsThere();
 
     private final Set<Outboxed> events = new HashSet<>();
     private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
@@ -65,12 +59,10 @@ public class ChannelExtension implements Extension {
     private final DirectChannels direct = new DirectChannels(environment);
 
     private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
-    private RelayMode mode = RelayMode.POLLING;
-    private Config config;
-    private ConsumerRoutes routes;
-    private OutboxChannels channels;
+    private DeploymentFacts facts;
+    private DeploymentPlan plan;
+    private ConsumerBeans consumerBeans;
     private ConsumerWiring wiring;
-    private UnfedChannels unfed;
 
     /** For the container. */
     public ChannelExtension() {}
@@ -91,90 +83,32 @@ public class ChannelExtension implements Extension {
                     && !type.getAnnotatedType().isAnnotationPresent(OutboxChannel.class)) {
                 type.veto();
             }
-        } else if (MESSAGING_IS_THERE) {
+        } else if (MessagingEnvironment.HAS_API) {
             environment.add(type.getAnnotatedType());
             users.add(type.getAnnotatedType());
             consumers.type(type);
         }
     }
 
-    private static boolean messagingIsThere() {
-        try {
-            Class.forName(
-                    "org.eclipse.microprofile.reactive.messaging.Channel",
-                    false,
-                    ChannelExtension.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException e) {
-            return false;
-        }
-    }
-
     void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
-        config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class));
-        routes = new ConsumerRoutes(consumers, config, environment::isDirect);
-        channels = new OutboxChannels(config);
-        wiring = new ConsumerWiring(routes, config, direct);
-        unfed = new UnfedChannels(environment, config);
-        defaults.hide(environment.directConnectors());
-        attempt(() -> {
-            mode = RelayMode.of(config);
-            routes.plan(names().stream()
-                    .filter(name -> mode == RelayMode.POLLING || !users.uses(name))
-                    .collect(Collectors.toSet()));
-            routes.subscriptions().keySet().forEach(channel -> unfed.requireIncoming(routes.source(channel)));
-            if (mode == RelayMode.POLLING) {
-                read();
-            } else {
-                (mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL).log();
-            }
-        });
+        facts = new DeploymentFacts(
+                ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class)),
+                Set.copyOf(events),
+                Set.copyOf(eventsOfOtherWars),
+                consumers.facts(),
+                users.byChannel(),
+                environment.support());
+        plan = new ChannelPlanner(facts).plan();
+        problems.addAll(plan.problems());
+        consumerBeans = new ConsumerBeans(plan.consumers());
+        defaults.hide(facts.messaging().directConnectors());
         if (problems.isEmpty()) {
-            addHolders(discovery);
-        }
-    }
-
-    private void addHolders(AfterTypeDiscovery discovery) {
-        for (ChannelSettings channel : channels.ofBrokers()) {
-            if (!environment.isDirect(channel.connector())) {
-                Holders.addEmitter(discovery, channel.name());
-            }
-        }
-        routes.subscriptions().forEach((channel, source) -> {
-            ChannelProperties properties = routes.source(channel);
-            if (properties.value("connector").filter(environment::isDirect).isEmpty()) {
-                Holders.addStream(discovery, channel, source);
-            }
-        });
-    }
-
-    private void read() {
-        Set<String> names = names();
-        for (String channel : routes.onlyConsumed()) {
-            if (names.remove(channel)) {
-                ConsumerLog.ONLY_CONSUMED.log(null, channel);
-            }
-        }
-        if (!MESSAGING_IS_THERE && !names.isEmpty()) {
-            problems.add(new OutboxConfigurationException(
-                    "Publishing needs Reactive Messaging, which is missing: on Payara add"
-                            + " outbox-smallrye, on WildFly enable the subsystem, on Open Liberty enable the"
-                            + " feature mpReactiveMessaging-3.0. Or use outbox-starter-local, which needs none of them."
-                            + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'."));
+            plan.consumers().forEach(each -> consumers.takeOver(each.methods().keySet()));
+            Holders.add(plan, discovery);
         } else {
-            names.forEach(unfed::requireOutgoing);
+            // Otherwise the inbox would add errors for consumers that seem to be a connector's.
+            consumers.takeOver(facts.consumers().methods());
         }
-        channels.read(names, this::isLocal, users, problems::add);
-    }
-
-    private Set<String> names() {
-        Set<String> names = new TreeSet<>(Channels.configured(config));
-        events.forEach(event -> names.add(Channels.of(event, config)));
-        eventsOfOtherWars.stream()
-                .map(event -> Channels.of(event, config))
-                .filter(routes::hasDestination)
-                .forEach(names::add);
-        return names;
     }
 
     private void attempt(Runnable step) {
@@ -187,9 +121,10 @@ public class ChannelExtension implements Extension {
 
     void consumer(@Observes ProcessManagedBean<?> event) {
         environment.add(event);
-        attempt(() -> consumers.bean(event));
-        if (MESSAGING_IS_THERE && problems.isEmpty()) {
-            attempt(() -> unfed.requireFed(event.getAnnotatedBeanClass()));
+        attempt(() -> consumerBeans.add(event));
+        if (MessagingEnvironment.HAS_API && problems.isEmpty()) {
+            attempt(() ->
+                    new UnfedChannels(facts.messaging(), facts.config()).requireFed(event.getAnnotatedBeanClass()));
         }
     }
 
@@ -209,24 +144,24 @@ public class ChannelExtension implements Extension {
     void report(@Observes AfterBeanDiscovery discovery) {
         defaults.addBeans(discovery);
         if (problems.isEmpty()) {
-            attempt(consumers::requireBeans);
+            attempt(consumerBeans::requireOnePerChannel);
         }
         problems.forEach(discovery::addDefinitionError);
     }
 
-    /** Again, now that configuration maps can be read. Throwing here keeps Reactive Messaging from starting. */
+    /** Refines the plan, now that configuration maps can be read. Throwing here keeps Reactive Messaging from starting. */
     void validate(
             @Observes @Priority(Interceptor.Priority.APPLICATION) AfterDeploymentValidation event, BeanManager beans) {
-        routes.configure(defaults, name -> maps.find(name, beans), mode == RelayMode.POLLING);
-        channels.complete(
-                new ChannelReader(
-                        config,
-                        name -> maps.find(name, beans),
-                        RelayLog.CHANNEL_SETTING::log,
-                        connector -> defaults.isActive() || environment.isDirect(connector)),
-                routes.parkedChannels());
-        channels.ofBrokers().forEach(channel -> defaults.put(channel.properties(config)));
-        direct.open(channels.ofBrokers(), routes, config, beans);
+        var late = new DeploymentFacts.Late(
+                name -> maps.find(name, beans),
+                defaults.isActive(),
+                consumerBeans::names,
+                RelayLog.CHANNEL_SETTING::log);
+        plan = new ChannelPlanner(facts).refine(plan, late);
+        plan.notices().forEach(Notice::log);
+        plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
+        direct.open(plan, facts.config(), beans);
+        wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);
     }
 
     /** With the priority at which SmallRye's connectors close theirs, while Vert.x still runs. */
@@ -241,7 +176,7 @@ public class ChannelExtension implements Extension {
      * @return what its binding has returned
      */
     public BoundChannel bound(String channel) {
-        return channels.bound(channel);
+        return plan.channel(channel).outgoing().orElseThrow().settings().bound();
     }
 
     /**
@@ -250,7 +185,7 @@ public class ChannelExtension implements Extension {
      * @return as it is configured
      */
     public RelayMode mode() {
-        return mode;
+        return plan.mode();
     }
 
     /**
@@ -259,7 +194,7 @@ public class ChannelExtension implements Extension {
      * @return their names, sorted; empty if the relay is off
      */
     public Set<String> channels() {
-        return channels.names();
+        return plan.relayed();
     }
 
     /**
@@ -268,7 +203,7 @@ public class ChannelExtension implements Extension {
      * @return empty if the relay is off
      */
     public Optional<RelaySettings> settings() {
-        return channels.settings();
+        return plan.relay();
     }
 
     /**
@@ -278,8 +213,8 @@ public class ChannelExtension implements Extension {
      * @return a new publisher for the channels that have a connector
      */
     public Publisher publisher(Instance<Object> beans) {
-        ChannelPublisher publisher = channels.settings()
-                .map(settings -> ChannelPublisher.of(channels.ofBrokers(), settings, beans, direct))
+        ChannelPublisher publisher = plan.relay()
+                .map(settings -> ChannelPublisher.of(plan.brokers(), settings, beans, direct))
                 .orElse(new ChannelPublisher(Map.of()));
         senders.addAll(publisher.senders().values());
         return publisher;
@@ -292,7 +227,7 @@ public class ChannelExtension implements Extension {
 
     /** Whether a channel is delivered in process. */
     public boolean isLocal(String channel) {
-        return routes.isLocal(channel);
+        return plan.channel(channel).isLocal();
     }
 
     /** The dispatcher for all typed and local consumers. */

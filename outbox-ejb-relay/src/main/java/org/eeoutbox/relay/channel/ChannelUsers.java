@@ -9,10 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
-import org.eeoutbox.OutboxConfigurationException;
 
 /**
  * Where the application itself uses channels. A channel of the outbox is the outbox's alone: a second emitter would
@@ -55,25 +53,8 @@ final class ChannelUsers {
                         + member.getJavaMember().getName());
     }
 
-    /**
-     * Checks one channel of the outbox.
-     *
-     * @throws OutboxConfigurationException if the application uses it
-     */
-    void refuseFor(String channel) {
-        String user = users.get(channel);
-        if (user != null) {
-            throw new OutboxConfigurationException("The channel '" + channel + "' belongs to the outbox, and the"
-                    + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
-        }
-    }
-
-    /** Passes each channel with a description of its user. */
-    void forEach(BiConsumer<String, String> action) {
-        users.forEach(action);
-    }
-
-    boolean uses(String channel) {
-        return users.containsKey(channel);
+    /** Describes a user of each channel. */
+    Map<String, String> byChannel() {
+        return Map.copyOf(users);
     }
 }

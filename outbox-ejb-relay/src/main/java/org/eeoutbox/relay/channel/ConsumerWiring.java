@@ -2,10 +2,9 @@ package org.eeoutbox.relay.channel;
 
 import jakarta.enterprise.inject.Instance;
 import java.util.Optional;
-import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.relay.consumer.ConsumerRoutes;
+import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
@@ -17,42 +16,46 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ConsumerWiring {
 
-    private final ConsumerRoutes routes;
-    private final Config config;
+    private final DeploymentPlan plan;
+    private final DeploymentFacts facts;
+    private final ConsumerBeans consumers;
     private final DirectChannels direct;
     private @Nullable Dispatcher dispatcher;
 
-    ConsumerWiring(ConsumerRoutes routes, Config config, DirectChannels direct) {
-        this.routes = routes;
-        this.config = config;
+    ConsumerWiring(DeploymentPlan plan, DeploymentFacts facts, ConsumerBeans consumers, DirectChannels direct) {
+        this.plan = plan;
+        this.facts = facts;
+        this.consumers = consumers;
         this.direct = direct;
     }
 
     /** The dispatcher for all typed consumers. */
     public synchronized Dispatcher dispatcher(Instance<Object> beans) {
         if (dispatcher == null) {
-            dispatcher = routes.dispatcher(beans);
+            dispatcher = consumers.dispatcher(plan.consumers(), facts.consumers(), beans, facts.config());
         }
         return dispatcher;
     }
 
     /** A new engine that has no subscription and is not started; empty if there is no typed consumer. */
     public Optional<DeliveryEngine> engine(Instance<Object> beans, WorkerThreads threads) {
-        if (routes.isEmpty()) {
+        if (plan.consumers().isEmpty()) {
             return Optional.empty();
         }
-        ConfigReader reader = new ConfigReader(config);
+        ConfigReader reader = new ConfigReader(facts.config());
         var defaults = new DeliveryEngine.Defaults(
                 RelaySettings.source(reader), RelaySettings.workers(reader), RelaySettings.retry(reader));
+        boolean parks =
+                plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);
-        Parking parking = routes.parks() ? bean.get() : null;
+        Parking parking = parks ? bean.get() : null;
         return Optional.of(
                 new DeliveryEngine(dispatcher(beans), parking == null ? bean::get : () -> parking, defaults, threads));
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */
     public void subscribe(DeliveryEngine engine, Instance<Object> beans) {
-        for (String channel : routes.subscriptions().keySet()) {
+        for (String channel : plan.subscriptions().keySet()) {
             engine.subscribe(
                     channel,
                     direct.stream(channel)

@@ -1,18 +1,13 @@
 package org.eeoutbox.relay.channel;
 
 import jakarta.enterprise.inject.spi.BeanManager;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.ChannelProperties;
-import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.relay.RelayLog;
-import org.eeoutbox.relay.consumer.ConsumerRoutes;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 import org.reactivestreams.Publisher;
 
@@ -29,33 +24,20 @@ final class DirectChannels {
     }
 
     /** During the deployment, so that a connector's objection to its attributes fails it. No connector needs its broker yet. */
-    void open(List<ChannelSettings> outgoing, ConsumerRoutes routes, Config config, BeanManager beans) {
-        routes.subscriptions().forEach((channel, source) -> {
-            ChannelProperties properties = routes.source(channel);
-            String connector = properties.value("connector").orElseThrow();
-            if (environment.isDirect(connector)) {
-                Config attributes = ChannelConfig.of(source, properties, Map.of());
-                streams.put(channel, connector(connector, source, beans).incoming(source, attributes));
+    void open(DeploymentPlan plan, Config config, BeanManager beans) {
+        plan.subscriptions().forEach((channel, incoming) -> {
+            if (incoming.direct()) {
+                String name = incoming.name();
+                String connector = incoming.properties().value("connector").orElseThrow();
+                Config attributes = ChannelConfig.of(name, incoming.properties(), Map.of());
+                streams.put(channel, connector(connector, name, beans).incoming(name, attributes));
             }
         });
-        for (ChannelSettings channel : outgoing) {
-            if (environment.isDirect(channel.connector())) {
-                ChannelProperties properties = channel.properties(config);
-                requireEnabled(properties);
-                Config attributes = ChannelConfig.of(channel.name(), properties, Map.of());
-                sinks.put(
-                        channel.name(),
-                        connector(channel.connector(), channel.name(), beans).outgoing(channel.name(), attributes));
-            }
-        }
-    }
-
-    private static void requireEnabled(ChannelProperties channel) {
-        if (!channel.isEnabled()) {
-            throw ConfigReader.invalid(
-                    channel.prefix() + "enabled",
-                    channel.value("enabled").orElseThrow(),
-                    "'true'; to stop publishing, pause the channel or set '" + RelayMode.KEY + "' to 'off'");
+        for (ChannelSettings channel : plan.sentBy(ChannelPlan.Transport.DIRECT)) {
+            Config attributes = ChannelConfig.of(channel.name(), channel.properties(config), Map.of());
+            sinks.put(
+                    channel.name(),
+                    connector(channel.connector(), channel.name(), beans).outgoing(channel.name(), attributes));
         }
     }
 

@@ -18,19 +18,23 @@ final class Holders {
 
     private Holders() {}
 
-    static void addEmitter(AfterTypeDiscovery discovery, String channel) {
-        add(
-                discovery.addAnnotatedType(EmitterHolder.class, "outbox-emitter-" + channel),
-                channel,
-                new ChannelLiteral(channel),
-                new UnboundedLiteral());
-    }
-
-    static void addStream(AfterTypeDiscovery discovery, String channel, String source) {
-        add(
-                discovery.addAnnotatedType(StreamHolder.class, "outbox-stream-" + channel),
-                channel,
-                new ChannelLiteral(source));
+    static void add(DeploymentPlan plan, AfterTypeDiscovery discovery) {
+        for (ChannelSettings channel : plan.sentBy(ChannelPlan.Transport.EMITTER)) {
+            String name = channel.name();
+            add(
+                    discovery.addAnnotatedType(EmitterHolder.class, "outbox-emitter-" + name),
+                    name,
+                    new ChannelLiteral(name),
+                    new UnboundedLiteral());
+        }
+        plan.subscriptions().forEach((channel, incoming) -> {
+            if (!incoming.direct()) {
+                add(
+                        discovery.addAnnotatedType(StreamHolder.class, "outbox-stream-" + channel),
+                        channel,
+                        new ChannelLiteral(incoming.name()));
+            }
+        });
     }
 
     private static void add(AnnotatedTypeConfigurator<?> holder, String channel, Annotation... annotations) {

@@ -13,8 +13,6 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -22,15 +20,13 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns during CDI's discovery whether the application has an implementation of Reactive Messaging, and which of the
- * outbox's own connectors the outbox feeds directly. Thread-safe.
- *
- * <p>That is all of them if there is no implementation, or if the modules of an EAR share the outbox: servers wire
- * Reactive Messaging for one module. It is also a connector that several WARs of an EAR contain, which the server's
- * implementation would find ambiguous.
+ * Learns during CDI's discovery whether the application has an implementation of Reactive Messaging, which of the
+ * outbox's own connectors it contains, and how it is packaged. Thread-safe.
  */
 @NullMarked
 final class MessagingEnvironment {
+
+    static final boolean HAS_API = hasApi();
 
     private static final String OWN_PREFIX = "outbox-";
     private static final String SMALLRYE = "io.smallrye.reactive.messaging.providers.";
@@ -41,6 +37,18 @@ final class MessagingEnvironment {
     private final Set<ClassLoader> loaders = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean implemented;
     private boolean shared;
+
+    private static boolean hasApi() {
+        try {
+            Class.forName(
+                    "org.eclipse.microprofile.reactive.messaging.Channel",
+                    false,
+                    MessagingEnvironment.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
 
     static boolean isOwn(String connector) {
         return connector.startsWith(OWN_PREFIX);
@@ -85,23 +93,15 @@ final class MessagingEnvironment {
         }
     }
 
-    synchronized boolean isImplemented() {
-        return implemented;
-    }
-
-    synchronized boolean isDirect(String connector) {
-        return ownConnectors.containsValue(connector) && (!implemented || shared || inOtherWars.contains(connector));
-    }
-
-    synchronized Set<String> directConnectors() {
-        return ownConnectors.values().stream().filter(this::isDirect).collect(Collectors.toCollection(TreeSet::new));
+    synchronized MessagingSupport support() {
+        return MessagingSupport.of(HAS_API, implemented, shared, ownConnectors.values(), inOtherWars);
     }
 
     /** Hides a direct connector from Reactive Messaging. It stays a bean, for its observers and its life cycle. */
     synchronized void detach(ProcessBeanAttributes<?> event) {
         if (implemented && event.getAnnotated() instanceof AnnotatedType<?> type) {
             String connector = ownConnectors.get(type.getJavaClass());
-            if (connector != null && isDirect(connector)) {
+            if (connector != null && support().isDirect(connector)) {
                 event.configureBeanAttributes()
                         .types(type.getJavaClass(), Object.class)
                         .qualifiers(Any.Literal.INSTANCE);

@@ -4,6 +4,7 @@ import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
@@ -11,16 +12,28 @@ import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds what only Reactive Messaging could serve, where it does not. Each check throws with the cause and the fix. */
 @NullMarked
-record UnfedChannels(MessagingEnvironment environment, Config config) {
+record UnfedChannels(MessagingSupport messaging, Config config) {
 
     private static final String CONNECTOR = "connector";
     private static final String MISSING = "needs Reactive Messaging, which this application lacks. To add it, use"
             + " outbox-starter-payara on Payara and GlassFish; use outbox-starter and enable the subsystem on WildFly,"
             + " or the feature mpReactiveMessaging-3.0 on Open Liberty.";
+
+    /** The problem of an application that has channels to relay, and not even the API of Reactive Messaging. */
+    Optional<OutboxConfigurationException> withoutApi(Set<String> relayed) {
+        return messaging.hasApi() || relayed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OutboxConfigurationException(
+                        "Publishing needs Reactive Messaging, which is missing: on Payara add"
+                                + " outbox-smallrye, on WildFly enable the subsystem, on Open Liberty enable the"
+                                + " feature mpReactiveMessaging-3.0. Or use outbox-starter-local, which needs none of them."
+                                + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'."));
+    }
 
     /** Checks the connector of a channel that the relay publishes to. */
     void requireOutgoing(String channel) {
@@ -34,7 +47,10 @@ record UnfedChannels(MessagingEnvironment environment, Config config) {
 
     private void requireConnector(ChannelProperties channel, String alternative) {
         Optional<String> connector = channel.value(CONNECTOR);
-        if (environment.isImplemented() || connector.isEmpty() || environment.isDirect(connector.get())) {
+        if (!messaging.hasApi()
+                || messaging.implemented()
+                || connector.isEmpty()
+                || messaging.isDirect(connector.get())) {
             return;
         }
         String name = connector.get();
@@ -48,7 +64,7 @@ record UnfedChannels(MessagingEnvironment environment, Config config) {
 
     /** Checks an enabled bean, once the outbox has taken its typed consumers over. */
     void requireFed(AnnotatedType<?> bean) {
-        if ((environment.isImplemented() && environment.directConnectors().isEmpty())
+        if ((messaging.implemented() && messaging.directConnectors().isEmpty())
                 || ApplicationLoader.isOfAnother(
                         UnfedChannels.class, bean.getJavaClass().getClassLoader())) {
             return;
@@ -59,12 +75,18 @@ record UnfedChannels(MessagingEnvironment environment, Config config) {
             method.getAnnotations().stream()
                     .filter(ConsumerSignature::isIncoming)
                     .flatMap(incoming -> ConsumerSignature.channels(incoming).stream())
-                    .forEach(channel -> requireFed(channel, consumer, incomingAdvice(channel)));
+                    .forEach(channel -> requireFed(channel, consumer));
         }
         ChannelUsers users = new ChannelUsers();
         users.add(bean);
-        users.forEach((channel, user) ->
-                requireFed(channel, user, "Fire an @Outboxed event, and consume it with @Incoming, instead."));
+        users.byChannel()
+                .forEach((channel, user) ->
+                        requireFed(channel, user, "Fire an @Outboxed event, and consume it with @Incoming, instead."));
+    }
+
+    /** Checks the channel of a method that is left to Reactive Messaging. */
+    void requireFed(String channel, String consumer) {
+        requireFed(channel, consumer, incomingAdvice(channel));
     }
 
     private String incomingAdvice(String channel) {
@@ -73,7 +95,7 @@ record UnfedChannels(MessagingEnvironment environment, Config config) {
             return "No @Outboxed event names that channel, and '" + MessagingKeys.incoming(channel)
                     + "connector' is not set; check its name.";
         }
-        return environment.isDirect(connector.get())
+        return messaging.isDirect(connector.get())
                 ? "The outbox calls only methods that take an event's class, String, byte[] or a Message of one, return"
                         + " void or a CompletionStage, and are not @Outgoing."
                 : "Only outbox-jms and outbox-rabbitmq consume without it.";
@@ -86,7 +108,7 @@ record UnfedChannels(MessagingEnvironment environment, Config config) {
             return;
         }
         String subject = "Nothing would serve the channel '" + channel + "' of " + user + ": ";
-        if (!environment.isImplemented()) {
+        if (!messaging.implemented()) {
             if (incoming.value(CONNECTOR).filter(MessagingEnvironment::isOwn).isPresent()) {
                 requireIncoming(incoming);
             }
@@ -94,7 +116,7 @@ record UnfedChannels(MessagingEnvironment environment, Config config) {
         }
         if (Stream.of(incoming, outgoing)
                 .flatMap(each -> each.value(CONNECTOR).stream())
-                .anyMatch(environment::isDirect)) {
+                .anyMatch(messaging::isDirect)) {
             throw new OutboxConfigurationException(
                     subject + "in this EAR the outbox feeds its connector, not Reactive Messaging. " + advice);
         }

@@ -22,7 +22,7 @@ import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.jspecify.annotations.Nullable;
 
 /** An {@code @Incoming} method of a bean class, and what its signature says. */
-record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming) {
+public record ConsumerMethod(Class<?> beanClass, Method method, List<String> channels) {
 
     private static final String MESSAGE = "org.eclipse.microprofile.reactive.messaging.Message";
     private static final Pattern OF_CONNECTOR = Pattern.compile(
@@ -158,7 +158,7 @@ record ConsumerMethod(Class<?> beanClass, Method method, IncomingSwitch incoming
     }
 
     OutboxConfigurationException problem(String what) {
-        return new OutboxConfigurationException("The consumer " + name() + " of channel '"
-                + String.join("', '", incoming.channels()) + "' " + what + ".");
+        return new OutboxConfigurationException(
+                "The consumer " + name() + " of channel '" + String.join("', '", channels) + "' " + what + ".");
     }
 }

@@ -13,7 +13,7 @@ import org.eeoutbox.internal.consumer.Dispatched;
  *
  * <p>CDI lets an extension remove an annotation only while that one class is being discovered. Whether a channel is the
  * outbox's is known only after all classes, and Reactive Messaging looks for its methods later still. Weld asks an
- * annotation for its type at every lookup; {@link ConsumerDiscovery#bean} verifies that the switch has worked.
+ * annotation for its type at every lookup; {@link ConsumerBeans#add} verifies that the switch has worked.
  */
 final class IncomingSwitch implements InvocationHandler {
 

@@ -14,6 +14,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.relay.Notice;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.KnownKeys;
@@ -51,8 +52,7 @@ final class RouteChecks {
                     .filter(each -> each.value("type").filter(type::equals).isPresent())
                     .forEach(each -> channels.add(Channels.of(each, config)));
         }
-        if (!channels.isEmpty()
-                && Collections.disjoint(channels, method.incoming().channels())) {
+        if (!channels.isEmpty() && Collections.disjoint(channels, method.channels())) {
             throw method.problem(
                     "would receive nothing: " + method.payloadType().getTypeName() + " is published to '"
                             + String.join("', '", channels) + "'. Write @Incoming(\"" + channels.first()
@@ -75,19 +75,19 @@ final class RouteChecks {
         }
     }
 
-    /** Warns of each {@code outbox.consumer} key or environment variable that names none of these channels. */
-    static void warnOfUnusedKeys(Set<String> channels, Config config) {
+    /** A warning for each {@code outbox.consumer} key or environment variable that names none of these channels. */
+    static List<Notice> unusedKeys(List<String> channels, Config config) {
         List<String> used = channels.stream()
                 .flatMap(channel ->
                         ConsumerSettings.ATTRIBUTES.stream().map(attribute -> ConsumerSettings.key(channel, attribute)))
                 .flatMap(key -> Stream.of(key, KnownKeys.variable(key)))
                 .toList();
-        for (String key : new ConfigReader(config).keys()) {
-            if (!used.contains(key)
-                    && (VARIABLE.matcher(key).matches()
-                            || (KEY.matcher(key).matches() && !KnownKeys.isGuessed(config, key)))) {
-                ConsumerLog.UNUSED_KEY.log(null, key, channels);
-            }
-        }
+        return new ConfigReader(config)
+                .keys().stream()
+                        .filter(key -> !used.contains(key)
+                                && (VARIABLE.matcher(key).matches()
+                                        || (KEY.matcher(key).matches() && !KnownKeys.isGuessed(config, key))))
+                        .map(key -> Notice.of(ConsumerLog.UNUSED_KEY, key, channels))
+                        .toList();
     }
 }

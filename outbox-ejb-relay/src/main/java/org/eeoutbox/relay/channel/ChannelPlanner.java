@@ -1,0 +1,232 @@
+package org.eeoutbox.relay.channel;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.channel.ChannelPlan.Outgoing;
+import org.eeoutbox.relay.channel.ChannelPlan.Transport;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerPlan;
+import org.eeoutbox.relay.consumer.ConsumerPlanner;
+import org.eeoutbox.spi.Channels;
+import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.spi.RelayMode;
+import org.jspecify.annotations.NullMarked;
+
+/** Plans an application's channels from its facts. It changes nothing, and needs no container. Immutable. */
+@NullMarked
+final class ChannelPlanner {
+
+    private final DeploymentFacts facts;
+    private final Config config;
+    private final ConsumerPlanner consumers;
+    private final UnfedChannels unfed;
+
+    ChannelPlanner(DeploymentFacts facts) {
+        this.facts = facts;
+        this.config = facts.config();
+        this.consumers =
+                new ConsumerPlanner(facts.consumers(), config, facts.messaging().directConnectors());
+        this.unfed = new UnfedChannels(facts.messaging(), config);
+    }
+
+    /** Before any bean exists. What is wrong is returned among the plan's problems. */
+    DeploymentPlan plan() {
+        Map<String, ChannelPlan> channels = new TreeMap<>();
+        List<Notice> notices = new ArrayList<>();
+        List<OutboxConfigurationException> problems = new ArrayList<>();
+        RelayMode mode = RelayMode.POLLING;
+        Optional<RelaySettings> relay = Optional.empty();
+        try {
+            mode = RelayMode.of(config);
+            Set<String> ofOutbox = outboxChannels();
+            if (mode != RelayMode.POLLING) {
+                ofOutbox.removeAll(facts.users().keySet());
+                notices.add(Notice.of(mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL));
+            }
+            planEach(facts.consumers().channels(), channels, plan -> withConsumers(plan, ofOutbox));
+            // A consumer that names the wrong channel would also make the right one seem to lack a connector.
+            if (mode == RelayMode.POLLING && problemsOf(channels).findAny().isEmpty()) {
+                for (String channel : consumers.onlyConsumed(consumersOf(channels))) {
+                    if (ofOutbox.remove(channel)) {
+                        notices.add(Notice.of(ConsumerLog.ONLY_CONSUMED, channel));
+                    }
+                }
+                unfed.withoutApi(ofOutbox).ifPresent(problems::add);
+                ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
+                planEach(ofOutbox, channels, plan -> withOutgoing(plan, reader));
+                relay = Optional.of(relaySettings(channels));
+            }
+        } catch (OutboxConfigurationException e) {
+            problems.add(e);
+        }
+        // A method with several channels is the problem of each.
+        Set<String> reported = new HashSet<>();
+        return new DeploymentPlan(
+                mode,
+                channels,
+                relay,
+                notices,
+                Stream.concat(problemsOf(channels), problems.stream())
+                        .filter(each -> reported.add(each.getMessage()))
+                        .toList());
+    }
+
+    private Set<String> outboxChannels() {
+        Set<String> names = new TreeSet<>(Channels.configured(config));
+        facts.events().forEach(event -> names.add(Channels.of(event, config)));
+        facts.eventsOfOtherWars().stream()
+                .map(event -> Channels.of(event, config))
+                .filter(consumers::hasDestination)
+                .forEach(names::add);
+        return names;
+    }
+
+    private static void planEach(
+            Set<String> names, Map<String, ChannelPlan> channels, UnaryOperator<ChannelPlan> step) {
+        for (String name : names) {
+            ChannelPlan plan = channels.getOrDefault(name, ChannelPlan.of(name));
+            try {
+                channels.put(name, step.apply(plan));
+            } catch (OutboxConfigurationException e) {
+                channels.put(name, plan.with(e));
+            }
+        }
+    }
+
+    private ChannelPlan withConsumers(ChannelPlan plan, Set<String> ofOutbox) {
+        Optional<ConsumerPlan> typed = consumers.plan(plan.name(), ofOutbox);
+        typed.flatMap(ConsumerPlan::subscription).ifPresent(incoming -> unfed.requireIncoming(incoming.properties()));
+        return typed.map(plan::with)
+                .or(() -> consumers.ofUntyped(plan.name()).map(plan::with))
+                .orElse(plan);
+    }
+
+    private ChannelPlan withOutgoing(ChannelPlan plan, ChannelReader reader) {
+        String name = plan.name();
+        unfed.requireOutgoing(name);
+        String user = facts.users().get(name);
+        if (user != null) {
+            // A second emitter would send beside the outbox and its order, and a stream would take the broker's events.
+            throw new OutboxConfigurationException("The channel '" + name + "' belongs to the outbox, and the"
+                    + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
+        }
+        return plan.with(plan.isLocal() ? Outgoing.local(name) : toBroker(reader.read(name)));
+    }
+
+    private Outgoing toBroker(ChannelSettings settings) {
+        return new Outgoing(
+                facts.messaging().isDirect(settings.connector()) ? Transport.DIRECT : Transport.EMITTER, settings);
+    }
+
+    /**
+     * Completes a plan that has no problems: reads the attributes again, and adds the channels of parked events.
+     *
+     * @throws OutboxConfigurationException for what could not be seen earlier
+     */
+    DeploymentPlan refine(DeploymentPlan early, DeploymentFacts.Late late) {
+        Map<String, ChannelPlan> channels = new TreeMap<>(early.channels());
+        for (ConsumerPlan plan : early.consumers()) {
+            channels.put(plan.channel(), early.channel(plan.channel()).with(consumers.refine(plan, late.maps())));
+        }
+        List<Notice> notices = new ArrayList<>(early.notices());
+        notices.addAll(consumers.notices(consumersOf(channels), early.relay().isPresent()));
+        if (early.relay().isEmpty()) {
+            return new DeploymentPlan(early.mode(), channels, Optional.empty(), notices, List.of());
+        }
+        ChannelReader reader = new ChannelReader(
+                config,
+                late.maps(),
+                late.warnings(),
+                connector -> late.takesDefaults() || facts.messaging().isDirect(connector));
+        for (ChannelSettings broker : early.brokers()) {
+            Outgoing outgoing = toBroker(reader.read(broker.name()));
+            requireEnabled(outgoing);
+            channels.computeIfPresent(broker.name(), (name, plan) -> plan.with(outgoing));
+        }
+        for (ConsumerPlan plan : early.consumers()) {
+            if (plan.settings().parks()) {
+                late.consumers()
+                        .apply(plan.channel())
+                        .forEach(each -> addParking(Parking.channel(plan.channel(), each), channels));
+            }
+        }
+        notices.addAll(unusedKeys(outgoingOf(channels).keySet()));
+        return new DeploymentPlan(early.mode(), channels, Optional.of(relaySettings(channels)), notices, List.of());
+    }
+
+    private void requireEnabled(Outgoing outgoing) {
+        ChannelProperties channel = outgoing.settings().properties(config);
+        if (outgoing.transport() == Transport.DIRECT && !channel.isEnabled()) {
+            throw ConfigReader.invalid(
+                    channel.prefix() + "enabled",
+                    channel.value("enabled").orElseThrow(),
+                    "'true'; to stop publishing, pause the channel or set '" + RelayMode.KEY + "' to 'off'");
+        }
+    }
+
+    private static void addParking(String name, Map<String, ChannelPlan> channels) {
+        ChannelPlan plan = channels.getOrDefault(name, ChannelPlan.of(name));
+        if (plan.outgoing().isPresent()) {
+            throw new OutboxConfigurationException("The channel '" + name + "' has the name that a consumer's"
+                    + " parked events need. Rename the channel or the consumer.");
+        }
+        channels.put(name, plan.with(Outgoing.local(name)));
+    }
+
+    private List<Notice> unusedKeys(Set<String> relayed) {
+        return new ConfigReader(config)
+                .keys().stream()
+                        .filter(key -> KnownKeys.channelOf(key)
+                                        .filter(name -> !relayed.contains(name))
+                                        .isPresent()
+                                && !KnownKeys.isGuessed(config, key))
+                        .map(key -> Notice.of(
+                                RelayLog.CHANNEL_SETTING,
+                                "The key '" + key
+                                        + "' names no channel of the relay and has no effect; the channels are "
+                                        + relayed + "."))
+                        .toList();
+    }
+
+    private RelaySettings relaySettings(Map<String, ChannelPlan> channels) {
+        Map<String, Outgoing> relayed = outgoingOf(channels);
+        Duration longestDelivery = relayed.values().stream()
+                .map(each -> each.settings().deliveryTimeout())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        return RelaySettings.read(config, relayed.keySet(), longestDelivery);
+    }
+
+    private static Map<String, Outgoing> outgoingOf(Map<String, ChannelPlan> channels) {
+        Map<String, Outgoing> found = new TreeMap<>();
+        channels.forEach((name, plan) -> plan.outgoing().ifPresent(each -> found.put(name, each)));
+        return found;
+    }
+
+    private static List<ConsumerPlan> consumersOf(Map<String, ChannelPlan> channels) {
+        return channels.values().stream()
+                .flatMap(each -> each.consumers().stream())
+                .toList();
+    }
+
+    private static Stream<OutboxConfigurationException> problemsOf(Map<String, ChannelPlan> channels) {
+        return channels.values().stream().flatMap(each -> each.problem().stream());
+    }
+}

@@ -1,0 +1,128 @@
+package org.eeoutbox.relay.consumer;
+
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import jakarta.enterprise.inject.spi.ProcessSessionBean;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.consumer.Dispatched;
+
+/** Matches the planned consumer methods with the enabled beans, as CDI reports those. Thread-safe. */
+public final class ConsumerBeans {
+
+    private final List<ConsumerPlan> plans;
+    private final Map<String, List<ConsumerBean>> byChannel = new HashMap<>();
+
+    public ConsumerBeans(List<ConsumerPlan> plans) {
+        this.plans = plans;
+    }
+
+    /** Notes an enabled bean; throws if one of its consumers cannot be called. */
+    public synchronized void add(ProcessManagedBean<?> event) {
+        AnnotatedType<?> type = event.getAnnotatedBeanClass();
+        for (ConsumerPlan plan : plans) {
+            plan.methods().forEach((method, selector) -> {
+                if (method.beanClass() == type.getJavaClass()
+                        && !method.method().isBridge()
+                        && !isOverridden(method)) {
+                    if (type.getMethods().stream().noneMatch(each -> each.isAnnotationPresent(Dispatched.class))) {
+                        throw method.problem(
+                                "cannot be taken over from Reactive Messaging. Typed consumers need a server whose CDI is Weld");
+                    }
+                    add(
+                            ConsumerBean.of(method, selector, event.getBean(), event instanceof ProcessSessionBean),
+                            of(plan.channel()));
+                }
+            });
+        }
+    }
+
+    private List<ConsumerBean> of(String channel) {
+        return byChannel.computeIfAbsent(channel, name -> new ArrayList<>());
+    }
+
+    /** CDI lists a superclass's method beside the one that overrides it. */
+    private boolean isOverridden(ConsumerMethod inherited) {
+        Method method = inherited.method();
+        return plans.stream()
+                .flatMap(plan -> plan.methods().keySet().stream())
+                .filter(other -> other.beanClass() == inherited.beanClass())
+                .map(ConsumerMethod::method)
+                .anyMatch(other -> !other.getDeclaringClass().isAssignableFrom(method.getDeclaringClass())
+                        && other.getName().equals(method.getName())
+                        && Arrays.equals(other.getParameterTypes(), method.getParameterTypes()));
+    }
+
+    private static void add(ConsumerBean added, List<ConsumerBean> others) {
+        Optional<String> name = added.consumer().idempotentName();
+        for (ConsumerBean other : others) {
+            if (name.isPresent()
+                    && name.equals(other.consumer().idempotentName())
+                    && added.selector().overlaps(other.selector())) {
+                throw added.consumer()
+                        .problem("takes the same events as " + other.consumer().name() + ", and both are @Idempotent(\""
+                                + name.get() + "\"), so one would never be called. Give them different names");
+            }
+        }
+        others.add(added);
+        others.sort(Comparator.comparing(each -> each.consumer().name()));
+    }
+
+    /** Once all beans are known: throws if a channel's events would be acked although nothing has consumed them. */
+    public synchronized void requireOnePerChannel() {
+        for (ConsumerPlan plan : plans) {
+            if (of(plan.channel()).isEmpty()) {
+                throw plan.methods()
+                        .keySet()
+                        .iterator()
+                        .next()
+                        .problem(
+                                "belongs to no enabled bean. Make its class @ApplicationScoped or an EJB, or remove @Incoming");
+            }
+        }
+    }
+
+    /** The names of a channel's consumers. */
+    public Set<String> names(String channel) {
+        return byName(channel).keySet();
+    }
+
+    /** A channel's methods by the name of their consumer, in the order in which they are called. */
+    private synchronized Map<String, List<ConsumerBean>> byName(String channel) {
+        return of(channel).stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.consumer().consumerName(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** Creates a dispatcher for the refined plans. */
+    public Dispatcher dispatcher(
+            List<ConsumerPlan> refined, ConsumerFacts facts, Instance<Object> beans, Config config) {
+        Map<String, Dispatcher.Consumers> channels = new TreeMap<>();
+        for (ConsumerPlan plan : refined) {
+            ChannelDeserializer deserializer = plan.incoming()
+                    .flatMap(IncomingChannel::deserializer)
+                    .map(setup -> new ChannelDeserializer(plan.channel(), setup.factory()))
+                    .orElse(null);
+            channels.put(
+                    plan.channel(),
+                    new Dispatcher.Consumers(
+                            plan.settings(),
+                            plan.source() == ConsumerPlan.Source.LOCAL,
+                            byName(plan.channel()),
+                            deserializer));
+        }
+        return new Dispatcher(channels, facts.fired(), beans, config);
+    }
+}

@@ -1,0 +1,252 @@
+package org.eeoutbox.relay.consumer;
+
+import static org.eeoutbox.internal.config.ChannelProperties.CONNECTOR;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.spi.Channels;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.RelayMode;
+
+/** Decides whether the outbox calls a channel's {@code @Incoming} methods, and where their events come from. Immutable. */
+public final class ConsumerPlanner {
+
+    private static final String LOOPBACK = "-loopback";
+
+    private final ConsumerFacts facts;
+    private final Config config;
+    private final IncomingReader reader;
+
+    /** The direct connectors are those that the outbox opens itself, without Reactive Messaging. */
+    public ConsumerPlanner(ConsumerFacts facts, Config config, Set<String> directConnectors) {
+        this.facts = facts;
+        this.config = config;
+        this.reader = IncomingReader.load(facts, config, directConnectors);
+    }
+
+    /**
+     * Plans one of the channels that the methods name.
+     *
+     * @param ofOutbox the channels that the application's events are stored for
+     * @return empty if the methods are left to Reactive Messaging
+     * @throws OutboxConfigurationException for a consumer that cannot work
+     */
+    public Optional<ConsumerPlan> plan(String channel, Set<String> ofOutbox) {
+        return source(channel, ofOutbox).map(source -> {
+            Map<ConsumerMethod, EventSelector> methods = new LinkedHashMap<>();
+            facts.methodsOf(channel).forEach(method -> methods.put(method, selector(method, ofOutbox)));
+            Optional<String> name = Optional.of(source == Source.LOOPBACK ? channel + LOOPBACK : channel)
+                    .filter(each -> source != Source.LOCAL);
+            ConsumerSettings settings = settings(
+                    channel,
+                    name.filter(each -> reader.hasFailureStrategy(channel, each))
+                            .isPresent());
+            ConsumerPlan plan = new ConsumerPlan(
+                    source,
+                    settings,
+                    Collections.unmodifiableMap(methods),
+                    name.map(each -> reader.read(each, settings)));
+            plan.subscription().ifPresent(incoming -> check(incoming, settings));
+            return plan;
+        });
+    }
+
+    /** Reads the incoming channel's attributes again, now that configuration maps can be read. No decision changes. */
+    public ConsumerPlan refine(ConsumerPlan plan, Function<String, Map<String, Object>> maps) {
+        return new ConsumerPlan(
+                plan.source(),
+                plan.settings(),
+                plan.methods(),
+                plan.incoming().map(early -> reader.with(maps).read(early.name(), plan.settings())));
+    }
+
+    private Optional<Source> source(String channel, Set<String> ofOutbox) {
+        ChannelProperties incoming = reader.incoming(channel);
+        if (ofOutbox.contains(channel) && hasConnector(reader.outgoing(channel))) {
+            if (!incoming.keys().isEmpty()) {
+                throw problem(
+                        channel,
+                        "has the key '" + incoming.keys().get(0) + "', but that channel is outgoing. Write '"
+                                + MessagingKeys.incoming(channel + LOOPBACK) + "*' instead");
+            }
+            return Optional.of(Source.LOOPBACK);
+        }
+        if (hasConnector(incoming)) {
+            return takesOver(channel, incoming) ? Optional.of(Source.CONNECTOR) : Optional.empty();
+        }
+        if (ofOutbox.contains(channel)) {
+            return Optional.of(Source.LOCAL);
+        }
+        if (facts.methodsOf(channel).stream().anyMatch(ConsumerMethod::needsDispatcher)) {
+            throw problem(
+                    channel,
+                    "would receive nothing: no @Outboxed event names that channel, and '" + incoming.prefix()
+                            + "connector' is not set");
+        }
+        return Optional.empty();
+    }
+
+    /** A connector's channel is left to Reactive Messaging if that can serve its methods. */
+    private boolean takesOver(String channel, ChannelProperties incoming) {
+        List<ConsumerMethod> methods = facts.methodsOf(channel);
+        boolean callable = methods.stream().allMatch(each -> each.unsupported().isEmpty());
+        boolean raw = reader.deliversRawPayloads(channel, incoming).orElse(false)
+                // A method that takes a Message may depend on the connector's metadata.
+                || (callable
+                        && methods.stream().noneMatch(ConsumerMethod::takesMessage)
+                        && reader.deserializer(channel, channel, incoming).isPresent());
+        return (callable && reader.isDirect(incoming))
+                || methods.stream().anyMatch(ConsumerMethod::needsDispatcher)
+                || (raw
+                        && !facts.convertsPayloads()
+                        && methods.stream().anyMatch(ConsumerMethod::takesApplicationClass));
+    }
+
+    private EventSelector selector(ConsumerMethod method, Set<String> ofOutbox) {
+        Optional<String> unsupported = method.unsupported();
+        if (unsupported.isPresent()) {
+            throw method.problem(unsupported.get() + ", or give it a channel of its own");
+        }
+        List<Optional<Source>> sources =
+                method.channels().stream().map(each -> source(each, ofOutbox)).toList();
+        if (sources.contains(Optional.empty())) {
+            throw method.problem("reads a channel of the outbox and another one. Write a method for each");
+        }
+        EventSelector selector = EventSelector.of(method, facts.eventClasses(), config);
+        if (sources.stream().allMatch(Optional.of(Source.LOCAL)::equals)) {
+            RouteChecks.requireEvents(method, selector, facts.eventClasses(), config);
+        }
+        return selector;
+    }
+
+    private ConsumerSettings settings(String channel, boolean hasFailureStrategy) {
+        ConsumerSettings read = ConsumerSettings.read(
+                new ConfigReader(config), channel, hasFailureStrategy ? OnFailure.NACK : OnFailure.RETRY);
+        if (read.parks() && RelayMode.of(config) == RelayMode.EXTERNAL) {
+            throw ConfigReader.invalid(
+                    read.key("on-failure"),
+                    "quarantine",
+                    "'retry', 'nack' or 'skip' with '" + RelayMode.KEY
+                            + "=external', whose reader would publish the parked events");
+        }
+        if (read.parks()) {
+            RouteChecks.requireDistinctNames(facts.methodsOf(channel));
+        }
+        return read;
+    }
+
+    private void check(IncomingChannel incoming, ConsumerSettings settings) {
+        String channel = settings.channel();
+        ChannelProperties source = incoming.properties();
+        if (!hasConnector(source)) {
+            throw problem(
+                    channel,
+                    "would receive nothing, since the events go to a broker. Configure the channel '" + source.prefix()
+                            + "*' to read them from there");
+        }
+        if (source.value("batch").filter(Quantities::isTrue).isPresent()) {
+            throw problem(channel, "handles one event per call. Set '" + source.prefix() + "batch' to false");
+        }
+        if (settings.parks() && !reader.deliversRawPayloads(channel, source).orElse(true)) {
+            throw problem(
+                    channel,
+                    "cannot have its events parked, since the connector deserializes them. Remove the deserializer from '"
+                            + source.prefix() + "*' and use a PayloadDeserializer bean, or change '"
+                            + settings.key("on-failure") + "'");
+        }
+    }
+
+    /** Whether this application has an outgoing connector for a channel, or consumers that no connector feeds. */
+    public boolean hasDestination(String channel) {
+        return hasConnector(reader.outgoing(channel))
+                || (!facts.methodsOf(channel).isEmpty() && !hasConnector(reader.incoming(channel)));
+    }
+
+    /** The channels that an application has only because it shares its producer's {@code @Outboxed} classes. */
+    public Set<String> onlyConsumed(List<ConsumerPlan> plans) {
+        Set<String> found = new TreeSet<>();
+        for (ConsumerPlan plan : plans) {
+            if (plan.source() == Source.CONNECTOR) {
+                found.add(plan.channel());
+                plan.methods().values().stream()
+                        .flatMap(selector -> selector.choices().stream())
+                        .flatMap(choice -> EventClasses.hierarchy(ConsumerMethod.raw(choice.javaType())).stream())
+                        .filter(facts.eventClasses()::contains)
+                        .forEach(type -> found.add(channelOf(type)));
+            }
+        }
+        facts.injected().forEach(type -> found.remove(channelOf(type)));
+        found.removeAll(Channels.configured(config));
+        found.removeIf(this::hasDestination);
+        return found;
+    }
+
+    private String channelOf(Class<?> eventClass) {
+        return Channels.of(eventClass.getAnnotation(Outboxed.class), config);
+    }
+
+    /**
+     * The attributes of a channel whose {@code @Idempotent} methods Reactive Messaging calls. They have no defaults, but
+     * profiles and environment variables work in them as on the outbox's own channels.
+     */
+    public Optional<ChannelProperties> ofUntyped(String channel) {
+        return Optional.of(reader.incoming(channel)).filter(each -> facts.usesInbox(channel) && hasConnector(each));
+    }
+
+    /** What the log is to say of the refined plans. */
+    public List<Notice> notices(List<ConsumerPlan> plans, boolean relaying) {
+        List<Notice> notices = new ArrayList<>(
+                RouteChecks.unusedKeys(plans.stream().map(ConsumerPlan::channel).toList(), config));
+        for (ConsumerPlan plan : plans) {
+            notices.addAll(plan.incoming()
+                    .map(incoming -> notices(plan.channel(), incoming.properties()))
+                    .orElseGet(() -> List.of(Notice.of(
+                            relaying ? ConsumerLog.ROUTE : ConsumerLog.NO_SOURCE,
+                            plan.channel(),
+                            "by local delivery"))));
+        }
+        return notices;
+    }
+
+    private List<Notice> notices(String channel, ChannelProperties source) {
+        List<Notice> notices = new ArrayList<>();
+        String from = "from '" + source.prefix() + "*'"
+                + source.value("group.id")
+                        .map(group -> ", in the group '" + group + "'")
+                        .orElse("");
+        notices.add(Notice.of(ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
+        if (!facts.usesInbox(channel)
+                && source.defaults().containsKey("group.id")
+                && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
+                        .value("group.id")
+                        .isEmpty()) {
+            notices.add(Notice.of(ConsumerLog.DERIVED_GROUP, channel, source.prefix(), facts.group(channel)));
+        }
+        return notices;
+    }
+
+    private static boolean hasConnector(ChannelProperties channel) {
+        return channel.value(CONNECTOR).isPresent();
+    }
+
+    private OutboxConfigurationException problem(String channel, String what) {
+        return facts.methodsOf(channel).get(0).problem(what);
+    }
+}

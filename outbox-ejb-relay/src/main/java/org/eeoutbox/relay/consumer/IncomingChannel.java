@@ -1,0 +1,16 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.Optional;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.spi.broker.RecordDeserializer;
+
+/**
+ * The messaging channel that feeds typed consumers. Immutable.
+ *
+ * @param name as in {@code mp.messaging.incoming.<name>}
+ * @param properties the application's attributes, completed by the connector's binding
+ * @param direct whether the outbox opens the connector itself, without Reactive Messaging
+ * @param deserializer the channel's own, if the outbox runs it in place of the connector
+ */
+public record IncomingChannel(
+        String name, ChannelProperties properties, boolean direct, Optional<RecordDeserializer.Setup> deserializer) {}

@@ -1,0 +1,143 @@
+package org.eeoutbox.relay.consumer;
+
+import static org.eeoutbox.internal.config.ChannelProperties.CONNECTOR;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.broker.ConsumerBinding;
+import org.eeoutbox.spi.broker.ConsumerBinding.Settings;
+import org.eeoutbox.spi.broker.RecordDeserializer;
+
+/**
+ * Works out the attributes of an incoming channel from the configuration and the connector's binding. Immutable.
+ *
+ * @param directConnectors those that the outbox opens itself
+ * @param maps finds a configuration map by its identifier
+ */
+record IncomingReader(
+        ConsumerFacts facts,
+        Config config,
+        Set<String> directConnectors,
+        List<ConsumerBinding> bindings,
+        PayloadFormats formats,
+        Function<String, Map<String, Object>> maps) {
+
+    private static final String FAILURE_STRATEGY = "failure-strategy";
+
+    /** With the application's bindings and formats, and no configuration maps. */
+    static IncomingReader load(ConsumerFacts facts, Config config, Set<String> directConnectors) {
+        ClassLoader loader = ApplicationLoader.of(IncomingReader.class);
+        List<ConsumerBinding> bindings = ServiceLoader.load(ConsumerBinding.class, loader).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+        return new IncomingReader(
+                facts, config, directConnectors, bindings, PayloadFormats.load(loader), identifier -> Map.of());
+    }
+
+    IncomingReader with(Function<String, Map<String, Object>> readable) {
+        return new IncomingReader(facts, config, directConnectors, bindings, formats, readable);
+    }
+
+    /** The incoming channel {@code name}, for the consumers that have these settings. */
+    IncomingChannel read(String name, ConsumerSettings consumers) {
+        String channel = consumers.channel();
+        ChannelProperties given = given(channel, name);
+        UnaryOperator<Settings> concurrency =
+                incoming -> consumers.concurrency().isPresent() || consumers.parks()
+                        ? incoming.concurrent(
+                                consumers.concurrency().orElse(1), consumers.onFailure() == OnFailure.NACK)
+                        : incoming;
+        Map<String, String> defaults = defaults(channel, name, given, concurrency);
+        Optional<RecordDeserializer.Setup> deserializer =
+                new ChannelProperties(config, given.prefix(), defaults, given.inherited()).isEnabled()
+                        ? deserializer(channel, name, given)
+                        : Optional.empty();
+        Map<String, String> overrides =
+                deserializer.map(RecordDeserializer.Setup::overrides).orElse(Map.of());
+        return new IncomingChannel(
+                name,
+                new ChannelProperties(config, given.prefix(), defaults, given.inherited(), overrides),
+                isDirect(given),
+                deserializer);
+    }
+
+    /** Whether the connector has been told what to do with a nack. */
+    boolean hasFailureStrategy(String channel, String name) {
+        ChannelProperties given = given(channel, name);
+        return given.value(FAILURE_STRATEGY).isPresent()
+                || defaults(channel, name, given, UnaryOperator.identity()).containsKey(FAILURE_STRATEGY);
+    }
+
+    /** The incoming channel as the application has configured it, or as it follows from the outgoing one. */
+    private ChannelProperties given(String channel, String name) {
+        ChannelProperties outgoing = outgoing(channel);
+        Map<String, String> inherited = binding(outgoing)
+                .flatMap(each -> each.loopback(settings(channel, outgoing)))
+                .orElse(Map.of());
+        return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of(), inherited);
+    }
+
+    private Map<String, String> defaults(
+            String channel, String name, ChannelProperties given, UnaryOperator<Settings> concurrency) {
+        return binding(given)
+                .map(each -> each.defaults(concurrency.apply(settings(name, given)), facts.group(channel)))
+                .orElse(Map.of());
+    }
+
+    /** Other channels keep their deserializer inside the connector. */
+    Optional<RecordDeserializer.Setup> deserializer(String channel, String name, ChannelProperties given) {
+        boolean applies = PayloadFormats.kafkaSerializer(channel, config).isPresent()
+                || facts.methodsOf(channel).stream()
+                        .anyMatch(each -> each.unsupported().isEmpty()
+                                && formats.ofGenerated(ConsumerMethod.raw(each.payloadType()))
+                                        .isPresent());
+        return binding(given).filter(each -> applies).flatMap(each -> each.deserializer(settings(name, given)));
+    }
+
+    /** Empty if the connector has no binding, so that nothing is known of its payloads. */
+    Optional<Boolean> deliversRawPayloads(String name, ChannelProperties incoming) {
+        return binding(incoming).map(each -> each.deliversRawPayloads(settings(name, incoming)));
+    }
+
+    boolean isDirect(ChannelProperties channel) {
+        return channel.value(CONNECTOR).filter(directConnectors::contains).isPresent();
+    }
+
+    private Settings settings(String name, ChannelProperties channel) {
+        Map<String, String> attributes = new HashMap<>();
+        for (String key : channel.keys()) {
+            String attribute = key.substring(channel.prefix().length());
+            channel.value(attribute).ifPresent(value -> attributes.put(attribute, value));
+        }
+        return new Settings(name, channel.value(CONNECTOR).orElseThrow(), attributes, maps);
+    }
+
+    private Optional<ConsumerBinding> binding(ChannelProperties channel) {
+        return channel.value(CONNECTOR)
+                .flatMap(connector -> bindings.stream()
+                        .filter(each -> each.supports(connector))
+                        .findFirst());
+    }
+
+    /** Without defaults. */
+    ChannelProperties incoming(String name) {
+        return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of());
+    }
+
+    /** Without defaults. */
+    ChannelProperties outgoing(String name) {
+        return new ChannelProperties(config, MessagingKeys.channel(name), Map.of());
+    }
+}
