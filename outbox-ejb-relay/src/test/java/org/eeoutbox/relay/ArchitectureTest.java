@@ -10,6 +10,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.spi.broker.BrokerBinding;
@@ -66,6 +68,9 @@ class ArchitectureTest {
                             "..relay.channel..", "..relay.engine..", "org.eeoutbox.internal..", "io.smallrye..")
                     // Shared with the Kafka connector, which must not depend on the relay.
                     .and(not(type(KafkaBatchSize.class)))
+                    // A connector's way to tell the delivery of a revocation, which outbox-kafka uses too.
+                    .and(not(type(Assignment.class)))
+                    .and(not(type(Rebalances.class)))
                     // Only saves a copy. In the public SPI it would make OutboxMessage mutable.
                     .and(not(type(SharedPayload.class))));
 

@@ -3,10 +3,13 @@ package org.eeoutbox.nodes;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.jpa.inbox.WithoutInbox;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.ConsumerWiring;
@@ -33,8 +36,9 @@ final class Node implements AutoCloseable {
     private final DeliveryEngine engine;
 
     /** Only the first node applies the settings; the others share them. */
-    Node(boolean first, Map<String, String> settings, BiConsumer<Node, Step> work) {
-        Class<?>[] beans = {Consumer.class, WithoutInbox.class};
+    Node(boolean first, Map<String, String> settings, BiConsumer<Node, Step> work, Class<?>... moreBeans) {
+        Class<?>[] beans = Stream.concat(Stream.of(Consumer.class, WithoutInbox.class), Stream.of(moreBeans))
+                .toArray(Class<?>[]::new);
         container = first ? RelayContainer.start(settings, beans) : RelayContainer.startAnother(beans);
         container.select(Consumer.class).get().work = step -> work.accept(this, step);
         ConsumerWiring wiring = container.select(ChannelExtension.class).get().consumers();
@@ -45,6 +49,10 @@ final class Node implements AutoCloseable {
 
     <T> T bean(Class<T> type) {
         return container.select(type).get();
+    }
+
+    List<StalledConsumer> stalls() {
+        return engine.stalledConsumers();
     }
 
     /** Stops the consumers and then the connector, as an undeployment does. */

@@ -96,6 +96,7 @@ public record ChannelProperties(
         Set<String> listed = new ConfigReader(config).keys();
         Set<String> attributes = new TreeSet<>(defaults.keySet());
         attributes.addAll(inherited.keySet());
+        attributes.addAll(overrides.keySet());
         attributes.add(CONNECTOR);
         prefixes().forEach(each -> {
             String variable = KnownKeys.variable(each);

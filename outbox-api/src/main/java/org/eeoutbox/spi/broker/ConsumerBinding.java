@@ -1,6 +1,7 @@
 package org.eeoutbox.spi.broker;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,6 +29,7 @@ public interface ConsumerBinding {
 
         private static final String CONCURRENCY = "outbox.concurrency";
         private static final String NACKS = "outbox.nacks";
+        private static final String LIMITED_ATTEMPTS = "outbox.limited.attempts";
 
         /**
          * Describes consumers that take several messages at a time.
@@ -65,6 +67,27 @@ public interface ConsumerBinding {
         }
 
         /**
+         * Describes consumers that skip or nack a message after its last attempt.
+         *
+         * @return a copy with one more attribute, whose name begins with {@code outbox.}
+         */
+        public Settings withLimitedAttempts() {
+            Map<String, String> all = new HashMap<>(attributes);
+            all.put(LIMITED_ATTEMPTS, "true");
+            return new Settings(name, connector, all, maps);
+        }
+
+        /**
+         * Reads whether a failing message stays unacked during all its attempts, which take minutes, and is then given up.
+         * A broker that takes it back earlier makes the attempts begin again.
+         *
+         * @return {@code false} if a failing message is parked or retried for ever
+         */
+        public boolean hasLimitedAttempts() {
+            return isOn(LIMITED_ATTEMPTS);
+        }
+
+        /**
          * Reads a boolean attribute as MicroProfile Config does.
          *
          * @param attribute a bare name
@@ -91,6 +114,26 @@ public interface ConsumerBinding {
      * @return values by bare name
      */
     Map<String, String> defaults(Settings incoming, String group);
+
+    /**
+     * Supplies attributes that override the application's own, because those would lose events.
+     *
+     * @param incoming the channel, without defaults
+     * @return values by bare name; none by default
+     */
+    default Map<String, String> overrides(Settings incoming) {
+        return Map.of();
+    }
+
+    /**
+     * Lists what the log is to warn of at deployment, such as overridden attributes.
+     *
+     * @param incoming the channel, without defaults
+     * @return texts with the cause and the fix, which follow "For the consumers of channel 'orders', "; none by default
+     */
+    default List<String> warnings(Settings incoming) {
+        return List.of();
+    }
 
     /**
      * Decides whether a method that takes an application's class needs the outbox to deserialize for it.

@@ -1,8 +1,11 @@
 package org.eeoutbox.relay.channel;
 
 import jakarta.enterprise.inject.Instance;
+import java.util.List;
 import java.util.Optional;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.Dispatcher;
@@ -11,6 +14,7 @@ import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 
 /** Connects a valid deployment's consumers to their sources. Thread-safe. */
 @NullMarked
@@ -55,15 +59,19 @@ public final class ConsumerWiring {
 
     /** Subscribes an engine to the incoming channels of its consumers. */
     public void subscribe(DeliveryEngine engine, Instance<Object> beans) {
-        for (String channel : plan.subscriptions().keySet()) {
+        List<Rebalances> rebalances = beans.select(Rebalances.class).stream().toList();
+        plan.subscriptions().forEach((channel, incoming) -> {
             engine.subscribe(
                     channel,
-                    direct.stream(channel)
-                            .orElseGet(() ->
-                                    beans
-                                            .select(StreamHolder.class, new OutboxChannel.Literal(channel))
-                                            .get()
-                                            .stream()));
-        }
+                    direct.stream(channel).orElseGet(() -> stream(channel, beans)),
+                    rebalances.stream()
+                            .flatMap(each -> each.assignments(incoming.properties()::value).stream())
+                            .findFirst()
+                            .orElse(message -> null)::apply);
+        });
+    }
+
+    private static Publisher<? extends Message<?>> stream(String channel, Instance<Object> beans) {
+        return beans.select(StreamHolder.class, new OutboxChannel.Literal(channel)).get().stream();
     }
 }

@@ -58,7 +58,8 @@ public enum ConsumerLog implements LogMessage {
             336,
             Level.WARNING,
             "The consumer group of channel '%s' is named after a class. If that class is renamed or moved, the whole topic is processed again. Add this line to the configuration: %sgroup.id=%s"),
-    UNEXPECTED(337, Level.ERROR, "Unexpected error in the delivery of channel '%s'; it is retried.");
+    UNEXPECTED(337, Level.ERROR, "Unexpected error in the delivery of channel '%s'; it is retried."),
+    CONNECTOR_WARNING(345, Level.WARNING, "For the consumers of channel '%s', %s");
 
     private static final int MAX_TEXT = 500;
 

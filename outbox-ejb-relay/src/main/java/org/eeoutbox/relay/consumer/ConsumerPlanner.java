@@ -221,6 +221,9 @@ public final class ConsumerPlanner {
                             relaying ? ConsumerLog.ROUTE : ConsumerLog.NO_SOURCE,
                             plan.channel(),
                             "by local delivery"))));
+            plan.subscription().stream()
+                    .flatMap(incoming -> incoming.warnings().stream())
+                    .forEach(text -> notices.add(Notice.of(ConsumerLog.CONNECTOR_WARNING, plan.channel(), text)));
         }
         return notices;
     }

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.consumer;
 
+import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.spi.broker.RecordDeserializer;
@@ -11,6 +12,11 @@ import org.eeoutbox.spi.broker.RecordDeserializer;
  * @param properties the application's attributes, completed by the connector's binding
  * @param direct whether the outbox opens the connector itself, without Reactive Messaging
  * @param deserializer the channel's own, if the outbox runs it in place of the connector
+ * @param warnings what the binding has to say of the attributes
  */
 public record IncomingChannel(
-        String name, ChannelProperties properties, boolean direct, Optional<RecordDeserializer.Setup> deserializer) {}
+        String name,
+        ChannelProperties properties,
+        boolean direct,
+        Optional<RecordDeserializer.Setup> deserializer,
+        List<String> warnings) {}

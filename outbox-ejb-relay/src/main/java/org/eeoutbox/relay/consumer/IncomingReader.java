@@ -2,6 +2,7 @@ package org.eeoutbox.relay.consumer;
 
 import static org.eeoutbox.internal.config.ChannelProperties.CONNECTOR;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,23 +55,34 @@ record IncomingReader(
     IncomingChannel read(String name, ConsumerSettings consumers) {
         String channel = consumers.channel();
         ChannelProperties given = given(channel, name);
-        UnaryOperator<Settings> concurrency =
-                incoming -> consumers.concurrency().isPresent() || consumers.parks()
-                        ? incoming.concurrent(
-                                consumers.concurrency().orElse(1), consumers.onFailure() == OnFailure.NACK)
-                        : incoming;
-        Map<String, String> defaults = defaults(channel, name, given, concurrency);
+        Map<String, String> defaults = defaults(channel, name, given, incoming -> describe(consumers, incoming));
         Optional<RecordDeserializer.Setup> deserializer =
                 new ChannelProperties(config, given.prefix(), defaults, given.inherited()).isEnabled()
                         ? deserializer(channel, name, given)
                         : Optional.empty();
-        Map<String, String> overrides =
-                deserializer.map(RecordDeserializer.Setup::overrides).orElse(Map.of());
+        Map<String, String> overrides = new HashMap<>();
+        List<String> warnings = new ArrayList<>();
+        binding(given).ifPresent(binding -> {
+            Settings incoming = describe(consumers, settings(name, given));
+            overrides.putAll(binding.overrides(incoming));
+            warnings.addAll(binding.warnings(incoming));
+        });
+        deserializer.ifPresent(setup -> overrides.putAll(setup.overrides()));
         return new IncomingChannel(
                 name,
-                new ChannelProperties(config, given.prefix(), defaults, given.inherited(), overrides),
+                new ChannelProperties(config, given.prefix(), defaults, given.inherited(), Map.copyOf(overrides)),
                 isDirect(given),
-                deserializer);
+                deserializer,
+                List.copyOf(warnings));
+    }
+
+    /** Adds what a binding needs to know of the consumers. */
+    private static Settings describe(ConsumerSettings consumers, Settings incoming) {
+        boolean nacks = consumers.onFailure() == OnFailure.NACK;
+        Settings described = consumers.concurrency().isPresent() || consumers.parks()
+                ? incoming.concurrent(consumers.concurrency().orElse(1), nacks)
+                : incoming;
+        return nacks || consumers.onFailure() == OnFailure.SKIP ? described.withLimitedAttempts() : described;
     }
 
     /** Whether the connector has been told what to do with a nack. */
@@ -90,9 +102,9 @@ record IncomingReader(
     }
 
     private Map<String, String> defaults(
-            String channel, String name, ChannelProperties given, UnaryOperator<Settings> concurrency) {
+            String channel, String name, ChannelProperties given, UnaryOperator<Settings> describe) {
         return binding(given)
-                .map(each -> each.defaults(concurrency.apply(settings(name, given)), facts.group(channel)))
+                .map(each -> each.defaults(describe.apply(settings(name, given)), facts.group(channel)))
                 .orElse(Map.of());
     }
 

@@ -43,6 +43,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
                 new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));
         defaults.putAll(KafkaBinding.loginDefaults(
                 name -> Optional.ofNullable(incoming.attributes().get(name))));
+        ofServer(incoming).ifPresent(server -> defaults.putAll(server.defaults()));
         if (!incoming.connector().contains("liberty") && !KafkaBinding.isOwn(incoming.connector())) {
             // The inbox reads CloudEvents itself; the connector's dead letter of a structured one would lose its body.
             defaults.put("cloud-events", "false");
@@ -60,6 +61,22 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
             }
         }
         return defaults;
+    }
+
+    @Override
+    public Map<String, String> overrides(Settings incoming) {
+        return ofServer(incoming).map(ServerConsumerSettings::overrides).orElse(Map.of());
+    }
+
+    @Override
+    public List<String> warnings(Settings incoming) {
+        return ofServer(incoming).map(ServerConsumerSettings::warnings).orElse(List.of());
+    }
+
+    private static Optional<ServerConsumerSettings> ofServer(Settings incoming) {
+        return Optional.of(incoming)
+                .filter(each -> !KafkaBinding.isOwn(each.connector()))
+                .map(ServerConsumerSettings::new);
     }
 
     @Override

@@ -153,6 +153,52 @@ class ChannelPlanTest {
         assertThat(incoming(refined).defaults()).doesNotContainKey("group.id");
     }
 
+    /** A setting is one of the consumers, of the incoming channel, or of SmallRye's configuration map. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # connector    | setting                                          | attribute                        | value            | warning
+            smallrye-kafka |                                                  | isolation.level                  | read_committed   |
+            smallrye-kafka | incoming isolation.level=read_uncommitted        | isolation.level                  | read_uncommitted |
+            smallrye-kafka | incoming enable.auto.commit=TRUE                 | enable.auto.commit               | false            | =true' is ignored
+            smallrye-kafka | map enable.auto.commit=true                      | enable.auto.commit               | false            | =true' is ignored
+            smallrye-kafka | map group.id=mine                                | group.id                         | mine             |
+            smallrye-kafka | map consumer-rebalance-listener.name=mine        | consumer-rebalance-listener.name |                  |
+            smallrye-kafka | consumer concurrency=4                           | max.poll.records                 | 20               | orders.connector=outbox-kafka
+            liberty-kafka  |                                                  | isolation.level                  | read_committed   | orders.connector=outbox-kafka
+            liberty-kafka  | incoming enable.auto.commit=true                 | enable.auto.commit               | false            | =true' is ignored
+            liberty-kafka  | consumer on-failure=retry                        | max.poll.interval.ms             |                  | does not poll
+            liberty-kafka  | consumer on-failure=skip                         | max.poll.interval.ms             | 900000           | does not poll
+            liberty-kafka  | consumer on-failure=nack                         | max.poll.interval.ms             | 900000           | does not poll
+            liberty-kafka  | incoming enabled=false                           | enabled                          | false            |
+            """)
+    void correctsAServersKafkaConnector(
+            String connector, String setting, String attribute, String value, String warning) {
+        Map<String, String> settings = settings("incoming", connector);
+        Map<String, Object> map = new HashMap<>();
+        if (setting != null) {
+            String[] parts = setting.split("[ =]");
+            switch (parts[0]) {
+                case "map" -> map.put(parts[1], parts[2]);
+                case "consumer" -> settings.put("outbox.consumer.orders." + parts[1], parts[2]);
+                default -> settings.put("mp.messaging.incoming.orders." + parts[1], parts[2]);
+            }
+        }
+        ChannelPlanner planner = new ChannelPlanner(facts("inboxText", "war", settings));
+        DeploymentPlan plan = planner.refine(
+                planner.plan(), new DeploymentFacts.Late(name -> map, true, channel -> Set.of("billing"), text -> {}));
+
+        ChannelProperties incoming =
+                plan.consumers().get(0).incoming().orElseThrow().properties();
+        assertThat(incoming.value(attribute).orElse(null)).isEqualTo(value);
+        assertThat(incoming.keys().contains(incoming.prefix() + attribute)).isEqualTo(value != null);
+        String logged = plan.notices().toString();
+        if (warning == null) {
+            assertThat(logged).doesNotContain("CONNECTOR_WARNING");
+        } else {
+            assertThat(logged).contains("CONNECTOR_WARNING", warning);
+        }
+    }
+
     private static ChannelProperties incoming(DeploymentPlan plan) {
         return plan.subscriptions().get(CHANNEL).properties();
     }
