@@ -108,8 +108,9 @@ public abstract class InnoDbDialect implements Dialect {
     /** MariaDB 12 names the values of read_only. Aurora's readers set only InnoDB's variable. */
     @Override
     public boolean isReadOnly(Sql sql) throws SQLException {
-        String query = "SELECT CONCAT(@@read_only) UNION ALL SELECT CONCAT(@@innodb_read_only)";
-        return !List.of("0", "OFF").containsAll(sql.strings(query));
+        List<String> off = List.of("0", "OFF");
+        Sql.Mapper<Boolean> eitherIsOn = row -> !off.contains(row.getString(1)) || !off.contains(row.getString(2));
+        return sql.first(eitherIsOn, "SELECT @@read_only, @@innodb_read_only").orElseThrow();
     }
 
     @Override
