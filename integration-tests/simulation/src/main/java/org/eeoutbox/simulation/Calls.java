@@ -1,0 +1,109 @@
+package org.eeoutbox.simulation;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.eeoutbox.simulation.oracle.Consumer;
+import org.eeoutbox.simulation.oracle.Effect;
+import org.eeoutbox.simulation.oracle.Event;
+import org.eeoutbox.simulation.oracle.History;
+import org.eeoutbox.simulation.oracle.Step;
+
+/** What consumers do: they leave an effect, and as the seed decides they throw, hang, or ignore the interrupt. Thread-safe. */
+final class Calls {
+
+    /** Appended to a payload by an operator's repair, after which it no longer fails. */
+    static final String REPAIRED = " repaired";
+
+    /** Longer than a timeout and the second that an interrupted call gets to return. */
+    private static final int STUCK_MILLIS = 1_500;
+
+    private enum Hang {
+        NONE,
+        INTERRUPTIBLE,
+        IGNORES_INTERRUPT
+    }
+
+    private final long seed;
+    private final History history;
+    private final Tables tables;
+    private final double poisonRate;
+    private final double failureRate;
+    private final double hangRate;
+    private final boolean ignoresInterrupts;
+    private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+    private final Set<Event> fixed = ConcurrentHashMap.newKeySet();
+    private volatile boolean healthy;
+
+    Calls(long seed, History history, Tables tables) {
+        this.seed = seed;
+        this.history = history;
+        this.tables = tables;
+        Dice dice = new Dice(seed, "consumers");
+        poisonRate = dice.of(0.0, 0.15, 0.15, 0.4);
+        failureRate = dice.of(0.0, 0.1, 0.3);
+        hangRate = dice.of(0.0, 0.0, 0.1, 0.3);
+        ignoresInterrupts = dice.chance(0.3);
+    }
+
+    /** While they are healthy, calls that begin neither fail nor hang. */
+    void setHealthy(boolean healthy) {
+        this.healthy = healthy;
+    }
+
+    /** Removes the cause for which an event fails in every call. */
+    void fix(Event event) {
+        fixed.add(event);
+    }
+
+    void call(String node, Consumer consumer, String payload, boolean fromCopy) throws InterruptedException {
+        Event event = tables.event(payload);
+        String key = consumer + " " + event;
+        Dice dice = new Dice(seed, key + " call " + counts.merge(key, 1, Integer::sum));
+        boolean poisoned =
+                new Dice(seed, key).chance(poisonRate) && !fixed.contains(event) && !payload.endsWith(REPAIRED);
+        boolean fails = (dice.chance(failureRate) || poisoned) && !healthy;
+        Hang hang = Hang.NONE;
+        if (dice.chance(hangRate) && !healthy) {
+            hang = ignoresInterrupts && dice.chance(0.3) ? Hang.IGNORES_INTERRUPT : Hang.INTERRUPTIBLE;
+        }
+        boolean effectFirst = dice.chance(0.25);
+        Step step = history.step(Step.Kind.CALL)
+                .on(node)
+                .of(event)
+                .consumer(consumer)
+                .fromCopy(fromCopy)
+                .note(hang == Hang.NONE ? "" : hang == Hang.INTERRUPTIBLE ? "(hangs)" : "(ignores interrupts)")
+                .begin();
+        Step.Result result = Step.Result.FAILED;
+        try {
+            if (effectFirst) {
+                tables.insert(new Effect(consumer, event, history.tick()));
+            }
+            hang(hang, dice);
+            if (fails) {
+                throw new IllegalStateException("The consumer fails.");
+            }
+            if (!effectFirst) {
+                tables.insert(new Effect(consumer, event, history.tick()));
+            }
+            result = Step.Result.OK;
+        } finally {
+            step.end(result);
+        }
+    }
+
+    private static void hang(Hang hang, Dice dice) throws InterruptedException {
+        if (hang == Hang.INTERRUPTIBLE) {
+            Thread.sleep(dice.between(20, 500));
+        } else if (hang == Hang.IGNORES_INTERRUPT) {
+            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS);
+            while (end - System.nanoTime() > 0) {
+                LockSupport.parkNanos(end - System.nanoTime());
+                Thread.interrupted();
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package org.eeoutbox.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.simulation.host.Application;
+import org.eeoutbox.simulation.host.Link;
+import org.eeoutbox.simulation.oracle.Consumer;
+import org.eeoutbox.simulation.oracle.Step;
+import org.jspecify.annotations.Nullable;
+
+/** One life of a node: its engines, its threads and its link to the database. Thread-safe. */
+final class Node {
+
+    private static final ThreadLocal<@Nullable Node> CURRENT = new ThreadLocal<>();
+
+    final Link link = new Link();
+    private final String name;
+    private final World world;
+    private final Application application;
+    private final Engines engines;
+    private final Step life;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final Map<UUID, Step> lastSends = new ConcurrentHashMap<>();
+    private final Semaphore polls = new Semaphore(0);
+    private volatile boolean stopped;
+
+    Node(String name, World world, Application application) {
+        this.name = name;
+        this.world = world;
+        this.application = application;
+        life = world.history().step(Step.Kind.NODE).on(name).begin();
+        engines = application.call(
+                () -> Engines.of(application.beans(), world.site().source(), this::newThread, Recording::new));
+    }
+
+    static Node current() {
+        return requireNonNull(CURRENT.get());
+    }
+
+    void start(Broker broker) {
+        engines.relay().start();
+        if (!world.settings().local()) {
+            engines.delivery().subscribe(Settings.CHANNEL, broker.join(name));
+        }
+        engines.delivery().start();
+        newThread(this::pollWhenAsked).start();
+    }
+
+    String name() {
+        return name;
+    }
+
+    private Thread newThread(Runnable task) {
+        Thread thread = new Thread(
+                () -> {
+                    CURRENT.set(this);
+                    link.enter();
+                    task.run();
+                },
+                "seed-" + world.seed() + "-" + name);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(application.loader());
+        threads.add(thread);
+        return thread;
+    }
+
+    void call(Consumer consumer, String payload, EventMetadata metadata) throws InterruptedException {
+        world.calls()
+                .call(name, consumer, payload, metadata.header("outbox.method").isPresent());
+    }
+
+    /** Lets the relay poll, on a thread of the node. */
+    void poll() {
+        polls.release();
+    }
+
+    private void pollWhenAsked() {
+        while (!stopped) {
+            polls.acquireUninterruptibly();
+            polls.drainPermits();
+            engines.relay().heartbeat();
+        }
+    }
+
+    /** Whether this node has sent a row and awaits the result. */
+    boolean isDelivering(UUID row) {
+        Step send = lastSends.get(row);
+        return send != null && send.isOpen();
+    }
+
+    /** A call that ignores the interrupt outlives this. A run that is over has ended its nodes in order. */
+    void stop(Duration grace, boolean runIsOver) {
+        life.end(runIsOver ? Step.Result.OK : Step.Result.FAILED);
+        stopped = true;
+        poll();
+        engines.delivery().stop(grace, () -> engines.relay().stop(grace));
+    }
+
+    /** Where its threads are, for a run that does not end. */
+    String stacks() {
+        return threads.stream()
+                .filter(Thread::isAlive)
+                .map(thread -> "\n  " + name + " " + thread.getState() + " "
+                        + Stream.of(thread.getStackTrace())
+                                .filter(frame -> !frame.getClassName().matches("(java|jdk)\\..*"))
+                                .limit(12)
+                                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                                .toList())
+                .collect(Collectors.joining());
+    }
+
+    boolean hasThreads() {
+        return threads.stream().anyMatch(Thread::isAlive);
+    }
+
+    /** Records the rows that the relay hands to the consumers. */
+    private final class Recording implements Publisher {
+
+        private final Publisher publisher;
+
+        Recording(Publisher publisher) {
+            this.publisher = publisher;
+        }
+
+        @Override
+        public CompletionStage<Void> publish(OutboxEvent row) {
+            return send(Step.Kind.SEND, row, publisher::publish);
+        }
+
+        @Override
+        public CompletionStage<Void> replay(OutboxEvent row) {
+            return send(Step.Kind.RESEND, row, publisher::replay);
+        }
+
+        private CompletionStage<Void> send(
+                Step.Kind kind, OutboxEvent row, Function<OutboxEvent, CompletionStage<Void>> send) {
+            Step step = world.history()
+                    .step(kind)
+                    .on(name)
+                    .of(world.tables().event(new String(row.message().payload().orElseThrow(), UTF_8)))
+                    .consumer(Tables.consumer(row.channel()))
+                    .row(row.id())
+                    .rowCreated(row.occurredAt())
+                    .begin();
+            lastSends.put(row.id(), step);
+            return send.apply(row)
+                    .whenComplete((done, failure) -> step.end(failure == null ? Step.Result.OK : Step.Result.FAILED));
+        }
+
+        @Override
+        public Destination destination(String channel) {
+            return publisher.destination(channel);
+        }
+
+        @Override
+        public void heartbeat() {
+            publisher.heartbeat();
+        }
+    }
+}

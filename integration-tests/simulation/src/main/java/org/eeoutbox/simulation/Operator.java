@@ -1,0 +1,135 @@
+package org.eeoutbox.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Repair;
+import org.eeoutbox.simulation.oracle.Row;
+import org.eeoutbox.simulation.oracle.Step;
+import org.eeoutbox.simulation.oracle.Step.Kind;
+
+/** Performs operations and records them. Many choices are not applicable, and are refused. Confined to the run's thread. */
+final class Operator {
+
+    private static final Intent WHY = Intent.because("simulation");
+
+    private final World world;
+    private final OutboxOperations operations;
+    private final List<String> paused = new ArrayList<>();
+
+    Operator(World world) {
+        this.world = world;
+        this.operations = world.site().operations();
+    }
+
+    /** Prefers rows that have failed or are running, as an operator does. */
+    Optional<Row> choose(Dice dice) {
+        List<Row> rows = world.tables().unpublished().stream()
+                .sorted(Comparator.comparing((Row row) -> row.event().name()).thenComparing(Row::channel))
+                .toList();
+        List<Row> noticed =
+                rows.stream().filter(row -> !row.errorKind().isEmpty()).toList();
+        return dice.among(dice.chance(0.75) && !noticed.isEmpty() ? noticed : rows);
+    }
+
+    void republish(Row row) {
+        perform(
+                about(Kind.REPUBLISH, row),
+                () -> operations.republish(row.id(), WHY).done());
+    }
+
+    void repair(Row row) {
+        Repair repair = Repair.payload((row.event().name() + Calls.REPAIRED).getBytes(UTF_8));
+        perform(
+                about(Kind.REPAIR, row),
+                () -> operations.repair(row.id(), repair, WHY).done());
+    }
+
+    void release(Row row) {
+        perform(
+                about(Kind.RELEASE, row),
+                () -> operations.release(key(row), WHY).done());
+    }
+
+    void skip(Row row) {
+        perform(
+                about(Kind.SKIP, row),
+                () -> operations.skip(key(row), row.id(), WHY).done());
+    }
+
+    void discard(Row row) {
+        perform(
+                about(Kind.DISCARD, row),
+                () -> operations.discard(row.id(), WHY).done());
+    }
+
+    void erase(String aggregate) {
+        AggregateKey key = new AggregateKey(Settings.CHANNEL, Producer.typeOf(aggregate), aggregate);
+        perform(
+                world.history().step(Kind.ERASE).aggregate(aggregate),
+                () -> operations.erase(key, true, WHY).done());
+    }
+
+    /** Replays what one aggregate has published on one channel, which may be that of a consumer's copies. */
+    void replay(String channel, String aggregate) {
+        EventCriteria criteria = EventCriteria.in(EventState.PUBLISHED)
+                .channel(channel)
+                .aggregateId(aggregate)
+                .between(Instant.EPOCH, Instant.now().plusSeconds(60));
+        perform(
+                world.history().step(Kind.REPLAY).aggregate(aggregate).consumer(Tables.consumer(channel)),
+                () -> operations.replay(criteria, WHY, progress -> {}).done() > 0);
+    }
+
+    void pauseOrResume(String channel) {
+        if (paused.remove(channel)) {
+            perform(
+                    world.history().step(Kind.RESUME).note(channel),
+                    () -> operations.resume(channel, WHY).done());
+        } else {
+            paused.add(channel);
+            perform(
+                    world.history().step(Kind.PAUSE).note(channel),
+                    () -> operations.pause(channel, WHY).done());
+        }
+    }
+
+    void resumeAll() {
+        List.copyOf(paused).forEach(this::pauseOrResume);
+    }
+
+    private Step about(Kind kind, Row row) {
+        return world.history()
+                .step(kind)
+                .of(row.event())
+                .consumer(row.consumer())
+                .row(row.id());
+    }
+
+    private static AggregateKey key(Row row) {
+        String aggregate = row.event().aggregate();
+        return new AggregateKey(row.channel(), Producer.typeOf(aggregate), aggregate);
+    }
+
+    private void perform(Step step, BooleanSupplier operation) {
+        step.begin();
+        try {
+            step.end(operation.getAsBoolean() ? Step.Result.OK : Step.Result.FAILED);
+        } catch (OutboxStoreException e) {
+            // A deadlock, for example.
+            step.end(Step.Result.UNKNOWN);
+            world.history().note(e.toString());
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package org.eeoutbox.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.eeoutbox.simulation.Settings.OnFailure;
+import org.eeoutbox.simulation.Settings.Topology;
+import org.eeoutbox.simulation.oracle.Consumer;
+import org.eeoutbox.simulation.oracle.Event;
+import org.eeoutbox.simulation.oracle.Oracle;
+import org.eeoutbox.simulation.oracle.Row;
+import org.eeoutbox.simulation.oracle.Violation;
+
+/** One seed: random actions while consumers misbehave, then a drain, and then the oracle's verdict. */
+final class Run {
+
+    private interface Action {
+        void perform(Dice dice);
+    }
+
+    private final World world;
+    private final Broker broker;
+    private final Cluster cluster;
+    private final Producer producer;
+    private final Operator operator;
+    private final Dice plan;
+    private final List<Action> actions = new ArrayList<>();
+    private final List<Violation> undrained = new ArrayList<>();
+
+    Run(long seed, Site site) {
+        world = World.of(seed, site);
+        plan = new Dice(seed, "plan");
+        broker = new Broker(
+                world.history(),
+                plan.chance(0.7) || world.settings().local(),
+                world.settings().onFailure() == OnFailure.STOP);
+        cluster = new Cluster(world, broker);
+        producer = new Producer(world, broker);
+        operator = new Operator(world);
+    }
+
+    /** Returns the report of a broken promise, with at most so many lines of its history. */
+    Optional<String> run(int lines) {
+        chooseActions();
+        try {
+            cluster.start();
+            act();
+            probe();
+        } finally {
+            cluster.stop();
+            awaitStragglers();
+        }
+        Oracle oracle = world.oracle();
+        List<Row> rows = Stream.concat(world.tables().unpublished().stream(), world.tables().published().stream())
+                .toList();
+        return Stream.concat(oracle.violations(rows).stream(), undrained.stream())
+                .findFirst()
+                .map(violation -> violation + "\n" + world.settings() + "\n" + oracle.shortened(violation, lines));
+    }
+
+    /** Each seed leaves out about half of the kinds, so that the others meet more often and no kind hides another. */
+    private void chooseActions() {
+        Settings settings = world.settings();
+        always(14, producer::produce);
+        always(3, this::await);
+        sometimes(1, cluster::restart);
+        sometimes(1, this::outage);
+        if (settings.topology() == Topology.ADDS) {
+            always(1, dice -> cluster.addRefunds());
+        } else if (settings.topology() == Topology.RENAMES) {
+            always(1, dice -> rename());
+        }
+        if (!settings.local()) {
+            always(1, producer::sendOneMissing);
+            always(1, dice -> cluster.restartStoppedChannels());
+            sometimes(3, producer::duplicate);
+            sometimes(2, broker::rebalance);
+            sometimes(1, dice -> broker.recreate());
+        }
+        if (!cluster.channels().isEmpty()) {
+            chooseOperations();
+        }
+    }
+
+    private void chooseOperations() {
+        sometimes(2, onRow(operator::republish));
+        sometimes(1, onRow(row -> world.calls().fix(row.event())));
+        sometimes(2, onRow(operator::repair));
+        sometimes(2, onRow(operator::release));
+        sometimes(2, onRow(operator::skip));
+        sometimes(2, onRow(operator::discard));
+        sometimes(1, dice -> dice.among(cluster.channels()).ifPresent(operator::pauseOrResume));
+        sometimes(
+                1,
+                dice -> dice.among(producer.aggregates())
+                        .ifPresent(aggregate ->
+                                operator.replay(dice.among(cluster.channels()).orElseThrow(), aggregate)));
+        sometimes(
+                1,
+                dice -> dice.among(producer.aggregates())
+                        .filter(aggregate -> dice.chance(0.5))
+                        .ifPresent(aggregate -> {
+                            producer.retire(aggregate);
+                            operator.erase(aggregate);
+                        }));
+    }
+
+    private void always(int weight, Action action) {
+        for (int i = 0; i < weight; i++) {
+            actions.add(action);
+        }
+    }
+
+    private void sometimes(int weight, Action action) {
+        always(plan.chance(0.45) ? weight : 0, action);
+    }
+
+    private Action onRow(java.util.function.Consumer<Row> action) {
+        return dice -> operator.choose(dice).ifPresent(action);
+    }
+
+    private void act() {
+        double pace = plan.of(0.2, 0.6, 1.0);
+        for (int step = plan.between(10, 30); step > 0 && undrained.isEmpty(); step--) {
+            Dice dice = new Dice(world.seed(), "step " + step);
+            dice.among(actions).orElseThrow().perform(dice);
+            if (dice.chance(pace)) {
+                cluster.poll();
+            }
+        }
+        await(plan);
+    }
+
+    private void await(Dice dice) {
+        for (int polls = dice.between(2, 10); polls > 0; polls--) {
+            cluster.poll();
+        }
+    }
+
+    private void outage(Dice dice) {
+        cluster.beginOutage(dice);
+        producer.produce(dice);
+        await(dice);
+        cluster.endOutages();
+    }
+
+    private void rename() {
+        if (cluster.consumers().contains(Consumer.BILLING) && drain()) {
+            cluster.renameBilling();
+            world.calls().setHealthy(false);
+        }
+    }
+
+    private boolean drain() {
+        world.history().note("the faults stop");
+        world.calls().setHealthy(true);
+        operator.resumeAll();
+        producer.sendAllMissing();
+        while (world.settings().topology() == Topology.ADDS && cluster.addRefunds()) {
+            cluster.poll();
+        }
+        new Drain(world, cluster, broker, operator).run().ifPresent(undrained::add);
+        return undrained.isEmpty();
+    }
+
+    /** Drains, and checks that the aggregates are back to direct delivery. */
+    private void probe() {
+        if (undrained.isEmpty() && drain()) {
+            List<Event> probes = producer.probe();
+            if (drain()) {
+                Oracle oracle = world.oracle();
+                probes.forEach(probe -> oracle.undrained(probe).ifPresent(undrained::add));
+            }
+        }
+    }
+
+    private void awaitStragglers() {
+        long deadline = System.nanoTime() + Drain.DEADLINE.toNanos();
+        while (cluster.hasStragglers()) {
+            if (deadline - System.nanoTime() < 0) {
+                throw new IllegalStateException("A stopped node still has threads:" + cluster.stacks());
+            }
+            LockSupport.parkNanos(2_000_000);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package org.eeoutbox.simulation;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.eeoutbox.simulation.host.Databases;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Runs many seeds at once, since each of them mostly waits. */
+@Command(
+        name = "bin/simulate",
+        sortOptions = false,
+        exitCodeOnExecutionException = 1,
+        description = {
+            "Runs the real relay and delivery engine on two nodes, under settings, events, failures and operations"
+                    + " that a seed chooses, and checks the five promises in docs/model/simulation.md.",
+            "",
+            "Prints a shortened history for each seed that breaks a promise, and then exits with 1."
+                    + " Needs JDK 17 and Maven 3.8.",
+            ""
+        })
+public final class Simulation implements Callable<Integer> {
+
+    private static final int HISTORY_LINES = 70;
+
+    @Option(names = "--seeds", paramLabel = "N", description = "number of seeds (default 200)")
+    int seeds = 200;
+
+    @Option(names = "--from", paramLabel = "S", description = "the first seed (default 0)")
+    long from;
+
+    @Option(
+            names = "--db",
+            paramLabel = "D",
+            description = "h2 (default), postgresql, or mysql (8.4; run bin/install-mysql first)")
+    Databases.Product db = Databases.Product.H2;
+
+    @Option(
+            names = "--times",
+            paramLabel = "N",
+            description = "runs of each seed (default 1); a seed does not determine the threads' timing")
+    int times = 1;
+
+    @Option(names = "--parallel", paramLabel = "N", description = "seeds that run at once (default 20)")
+    int parallel = 20;
+
+    @Option(names = "--whole", description = "do not leave out the middle of a long history")
+    boolean whole;
+
+    @Option(names = "--log", description = "show the log of the outbox; best with one seed")
+    boolean log;
+
+    @Option(names = "--help", usageHelp = true, description = "show this help")
+    boolean help;
+
+    private final AtomicInteger finished = new AtomicInteger();
+
+    /** Runs the command. */
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new Simulation())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, ExecutionException {
+        if (seeds < 1 || times < 1 || parallel < 1 || from < 0) {
+            System.err.println("--seeds, --times and --parallel must be at least 1, and --from at least 0.");
+            return CommandLine.ExitCode.USAGE;
+        }
+        long start = System.nanoTime();
+        AtomicInteger failures = new AtomicInteger();
+        run(report -> {
+            failures.incrementAndGet();
+            System.out.println(report);
+        });
+        System.out.printf(
+                Locale.ROOT,
+                "%d runs of the seeds %d to %d on %s in %d s: %d failed%n",
+                finished.get(),
+                from,
+                from + seeds - 1,
+                database(),
+                (System.nanoTime() - start) / 1_000_000_000,
+                failures.get());
+        return failures.get() == 0 ? 0 : 1;
+    }
+
+    /** Passes on the report of each run that fails, from any thread, and returns the number of runs. */
+    int run(Consumer<String> reports) throws InterruptedException, ExecutionException {
+        Logger.getLogger("").setLevel(log ? Level.INFO : Level.OFF);
+        Queue<List<Long>> blocks = new ConcurrentLinkedQueue<>();
+        Collections.nCopies(times, blocks()).forEach(blocks::addAll);
+        int sites = Math.min(parallel, blocks.size());
+        ExecutorService threads = Executors.newFixedThreadPool(sites);
+        try (Databases databases = new Databases(db)) {
+            List<Future<?>> workers = new ArrayList<>();
+            for (int i = 0; i < sites; i++) {
+                // One after the other, since Weld and EclipseLink set up static state at their first start.
+                Site site = new Site(databases);
+                workers.add(threads.submit(() -> work(site, blocks, reports)));
+            }
+            for (Future<?> worker : workers) {
+                worker.get();
+            }
+        } catch (SQLException e) {
+            throw new ExecutionException("Cannot create a database.", e);
+        } finally {
+            threads.shutdownNow();
+        }
+        return finished.get();
+    }
+
+    /** The seeds, grouped by the deployment that they share. */
+    private List<List<Long>> blocks() {
+        return List.copyOf(LongStream.range(from, from + seeds)
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        seed -> seed / Settings.SEEDS_PER_DEPLOYMENT, TreeMap::new, Collectors.toList()))
+                .values());
+    }
+
+    private void work(Site site, Queue<List<Long>> blocks, Consumer<String> reports) {
+        try (site) {
+            for (List<Long> block = blocks.poll(); block != null; block = blocks.poll()) {
+                for (long seed : block) {
+                    run(seed, site)
+                            .ifPresent(report -> reports.accept("Seed " + seed + ": " + report
+                                    + "Repeat it: bin/simulate --from " + seed + " --seeds 1 --times 20 --db "
+                                    + database() + "\n"));
+                    if (finished.incrementAndGet() % 500 == 0) {
+                        System.err.println(finished.get() + " runs ...");
+                    }
+                }
+                site.undeploy();
+            }
+        }
+    }
+
+    private Optional<String> run(long seed, Site site) {
+        try {
+            return new Run(seed, site).run(whole ? Integer.MAX_VALUE : HISTORY_LINES);
+        } catch (RuntimeException e) {
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            return Optional.of("it could not be run\n" + Settings.of(seed) + "\n" + trace);
+        }
+    }
+
+    private String database() {
+        return db.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,18 @@
+package org.eeoutbox.simulation;
+
+import org.eeoutbox.simulation.oracle.History;
+import org.eeoutbox.simulation.oracle.Oracle;
+
+/** What the actors of one run share. */
+record World(long seed, Settings settings, Site site, History history, Tables tables, Calls calls) {
+
+    static World of(long seed, Site site) {
+        History history = new History();
+        Tables tables = new Tables(site.source());
+        return new World(seed, Settings.of(seed), site, history, tables, new Calls(seed, history, tables));
+    }
+
+    Oracle oracle() {
+        return new Oracle(settings.rules(), history, tables.effects());
+    }
+}

@@ -1,0 +1,51 @@
+package org.eeoutbox.simulation.oracle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** What has happened in one run, by a logical clock that all threads share. Thread-safe. */
+public final class History {
+
+    private final List<Step> steps = new ArrayList<>();
+    private long clock;
+
+    /** A step that has to be described, and then begun. */
+    public Step step(Step.Kind kind) {
+        return new Step(kind, this);
+    }
+
+    /** Records something that only the reader needs. */
+    public void note(String text) {
+        step(Step.Kind.NOTE).note(text).begin();
+    }
+
+    /** Advances the clock. */
+    public synchronized long tick() {
+        return ++clock;
+    }
+
+    /** The last tick. */
+    public synchronized long now() {
+        return clock;
+    }
+
+    synchronized void add(Step step) {
+        step.start = tick();
+        steps.add(step);
+    }
+
+    /** The matching steps, in the order in which they began. */
+    synchronized List<Step> where(Predicate<Step> condition) {
+        return steps.stream().filter(condition).toList();
+    }
+
+    synchronized boolean has(Predicate<Step> condition) {
+        return steps.stream().anyMatch(condition);
+    }
+
+    /** Whether a consumer is being called. */
+    public boolean hasOpenCall() {
+        return has(step -> step.kind == Step.Kind.CALL && step.isOpen());
+    }
+}

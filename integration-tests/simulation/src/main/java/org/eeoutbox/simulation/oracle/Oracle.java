@@ -1,0 +1,167 @@
+package org.eeoutbox.simulation.oracle;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.simulation.oracle.Step.Kind;
+
+/** Judges a history and the effects that the database holds. */
+public final class Oracle {
+
+    private final Facts facts;
+
+    /** The effects must have been read while no consumer was running. */
+    public Oracle(Rules rules, History history, List<Effect> effects) {
+        this.facts = new Facts(rules, history, effects);
+    }
+
+    /**
+     * Checks promises 1 to 4.
+     *
+     * @param rows all that the outbox's tables hold
+     */
+    public List<Violation> violations(List<Row> rows) {
+        return Stream.of(
+                        losses(rows), repeats(), new Ordering(facts).violations(), new Removals(facts).violations(rows))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    private Stream<Violation> losses(List<Row> rows) {
+        return facts.events().stream()
+                .filter(this::hasLeftItsSource)
+                .flatMap(event -> Stream.of(Consumer.values())
+                        .filter(consumer -> isOwed(consumer, event)
+                                && facts.firstEffect(consumer, event).isEmpty()
+                                && !facts.wasRemoved(consumer, event, Step.OPEN)
+                                && rows.stream().noneMatch(row -> keeps(row, consumer, event)))
+                        .map(consumer -> new Violation(
+                                1, event.aggregate(), event + " was neither processed by " + consumer + " nor kept.")));
+    }
+
+    private boolean hasLeftItsSource(Event event) {
+        return facts.rules().local()
+                || facts.history()
+                        .has(step -> step.kind == Kind.RECEIVE && step.isAbout(event) && step.result == Step.Result.OK);
+    }
+
+    /** An event of an unknown type waits for the one consumer that can take it. */
+    private boolean isOwed(Consumer consumer, Event event) {
+        return consumer.takes(event)
+                && (facts.wasDeployed(consumer, event)
+                        || (consumer == Consumer.REFUNDS && facts.rules().keepsUnknown()));
+    }
+
+    private boolean keeps(Row row, Consumer consumer, Event event) {
+        return row.event().equals(event)
+                && !row.state().equals("published")
+                && (row.consumer() == null || row.consumer() == consumer || !facts.wasDeployed(consumer, event));
+    }
+
+    private Stream<Violation> repeats() {
+        return facts.effects().stream()
+                .filter(effect -> effect.consumer().hasInbox()
+                        && facts.firstEffect(effect.consumer(), effect.event()).orElseThrow() != effect.tick())
+                .map(effect -> new Violation(
+                        2,
+                        effect.event().aggregate(),
+                        effect.consumer() + " has processed the id of " + effect.event() + " twice."));
+    }
+
+    /**
+     * For promise 5: whether a row fails by the settings, although every event has arrived and no fault is left. Only such a
+     * row needs an operator to discard it.
+     */
+    public boolean isHopeless(Row row, Set<Consumer> deployed) {
+        Event event = row.event();
+        boolean unknown = deployed.stream().noneMatch(each -> each.takes(event) && facts.wasDeployed(each, event));
+        return (unknown && facts.rules().keepsUnknown())
+                || deployed.stream()
+                        .filter(consumer -> row.consumer() == null || row.consumer() == consumer)
+                        .anyMatch(consumer -> isRejected(consumer, event));
+    }
+
+    private boolean isRejected(Consumer consumer, Event event) {
+        if (!consumer.hasInbox() || !facts.rules().rejectsLate() || event.sequence() == 0) {
+            return false;
+        }
+        return facts.wasErased(event.aggregate(), Step.OPEN)
+                || facts.hasMissedTheStart(consumer, event)
+                || facts.orderedWith(event)
+                        .filter(later -> later.sequence() > event.sequence())
+                        .anyMatch(later -> hasMovedTheOrderCheck(consumer, later, event));
+    }
+
+    /** Any event that reaches the inbox can move the check past one that is late or was passed over. */
+    private boolean hasMovedTheOrderCheck(Consumer consumer, Event later, Event event) {
+        if (facts.firstEffect(consumer, later).isPresent()) {
+            return true;
+        }
+        boolean outOfOrder = facts.isLate(event) || facts.wasPassedOver(consumer, event, Step.OPEN);
+        boolean arrivedFirst = facts.orderedWith(later).allMatch(other -> facts.arrival(other) > facts.arrival(later));
+        return outOfOrder
+                && (arrivedFirst || !consumer.takes(later) || facts.wasPassedOver(consumer, later, Step.OPEN));
+    }
+
+    /** For promise 5: an event that was produced after everything had drained must be tried before it is parked. */
+    public Optional<Violation> undrained(Event probe) {
+        List<Step> steps = facts.history().where(step -> step.isAbout(probe));
+        return steps.stream()
+                .filter(call -> call.kind == Kind.CALL && call.fromCopy)
+                .filter(call -> !mayShowGap(requireNonNull(call.consumer), probe))
+                .filter(call -> steps.stream()
+                        .noneMatch(step -> step.kind == Kind.CALL && !step.fromCopy && step.consumer == call.consumer))
+                .filter(call -> !mayHaveTimedOut(steps.get(0), call))
+                .map(call -> new Violation(
+                        5, probe.aggregate(), probe + " was parked for " + call.consumer + " although nothing failed."))
+                .findFirst();
+    }
+
+    /** The inbox learns of an operator's decision only with the next copy. */
+    private boolean mayShowGap(Consumer consumer, Event probe) {
+        return consumer.hasInbox()
+                && facts.rules().order() == Rules.Order.REJECT
+                && (facts.hasMissedTheStart(consumer, probe)
+                        || facts.orderedWith(probe)
+                                .anyMatch(other -> other.sequence() == probe.sequence() - 1
+                                        && facts.wasPassedOver(consumer, other, Step.OPEN)));
+    }
+
+    private boolean mayHaveTimedOut(Step from, Step to) {
+        return facts.rules()
+                .timeout()
+                .filter(limit -> Duration.between(from.startedAt, to.startedAt).compareTo(limit) >= 0)
+                .isPresent();
+    }
+
+    /** The steps and effects of the violation's aggregate and those of no aggregate, without the middle of a long history. */
+    public String shortened(Violation violation, int limit) {
+        Map<Long, String> lines = new TreeMap<>();
+        facts.history()
+                .where(step -> isRelevant(step.aggregate, violation))
+                .forEach(step -> lines.put(step.start, step.toString()));
+        facts.effects().stream()
+                .filter(effect -> isRelevant(effect.event().aggregate(), violation))
+                .forEach(effect -> lines.put(effect.tick(), effect.toString()));
+        List<String> all = new ArrayList<>(lines.values());
+
+        if (all.size() > limit) {
+            int omitted = all.size() - limit;
+            all.subList(limit * 3 / 4, limit * 3 / 4 + omitted).clear();
+            all.add(limit * 3 / 4, "            (" + omitted + " more steps)");
+        }
+        return all.stream().collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static boolean isRelevant(String aggregate, Violation violation) {
+        return aggregate.isEmpty() || violation.aggregate().isEmpty() || aggregate.equals(violation.aggregate());
+    }
+}

@@ -1,0 +1,15 @@
+package org.eeoutbox.simulation.oracle;
+
+/**
+ * A broken promise.
+ *
+ * @param promise its number, from 1 to 5
+ * @param aggregate whose history shows it; empty if it is not about one
+ */
+public record Violation(int promise, String aggregate, String text) {
+
+    @Override
+    public String toString() {
+        return "promise " + promise + ": " + text;
+    }
+}

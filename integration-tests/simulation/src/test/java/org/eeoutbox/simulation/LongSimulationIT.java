@@ -1,0 +1,16 @@
+package org.eeoutbox.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.eeoutbox.simulation.host.Databases.Product;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LongSimulationIT {
+
+    @ParameterizedTest
+    @CsvSource({"H2, 100, 500", "POSTGRESQL, 600, 100", "MYSQL, 700, 100"})
+    void consumingKeepsItsPromises(Product db, long from, int seeds) throws Exception {
+        assertThat(SimulationIT.failures(db, from, seeds)).isEmpty();
+    }
+}

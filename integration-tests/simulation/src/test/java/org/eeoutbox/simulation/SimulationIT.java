@@ -1,0 +1,26 @@
+package org.eeoutbox.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.eeoutbox.simulation.host.Databases.Product;
+import org.junit.jupiter.api.Test;
+
+class SimulationIT {
+
+    @Test
+    void consumingKeepsItsPromisesOnH2() throws Exception {
+        assertThat(failures(Product.H2, 0, 100)).isEmpty();
+    }
+
+    static List<String> failures(Product db, long from, int seeds) throws Exception {
+        Simulation simulation = new Simulation();
+        simulation.db = db;
+        simulation.from = from;
+        simulation.seeds = seeds;
+        List<String> reports = new CopyOnWriteArrayList<>();
+        assertThat(simulation.run(reports::add)).isEqualTo(seeds);
+        return reports;
+    }
+}
