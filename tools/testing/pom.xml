@@ -97,6 +97,8 @@
     <dependency>
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
+      <!-- Later versions need jboss-logging 3.6, and Maven selects 3.5 where hibernate-core 6 is declared before the kit. -->
+      <version>3.9.1</version>
     </dependency>
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
@@ -213,6 +215,17 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- The version that hibernate-core 6.6 brings. -->
+          <classpathDependencyExcludes>org.jboss.logging:jboss-logging</classpathDependencyExcludes>
+          <additionalClasspathDependencies>
+            <dependency>
+              <groupId>org.jboss.logging</groupId>
+              <artifactId>jboss-logging</artifactId>
+              <version>3.5.0.Final</version>
+            </dependency>
+          </additionalClasspathDependencies>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

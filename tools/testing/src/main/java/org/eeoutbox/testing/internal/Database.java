@@ -21,9 +21,10 @@ final class Database implements AutoCloseable {
     private final AgroalDataSource pool;
 
     Database() throws SQLException {
-        // EclipseLink 4 declares identity columns in the syntax of H2 1.x.
+        // EclipseLink 4 declares identity columns in the syntax of H2 1.x. H2 2.2 caches a result that is read during a
+        // commit, and goes on returning it afterwards.
         String url = "jdbc:h2:mem:" + UUID.randomUUID()
-                + ";MODE=LEGACY;LOCK_TIMEOUT=30000;NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY";
+                + ";MODE=LEGACY;LOCK_TIMEOUT=30000;NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY;OPTIMIZE_REUSE_RESULTS=FALSE";
         JdbcDataSource h2 = new JdbcDataSource();
         h2.setURL(url);
         anchor = h2.getConnection();

@@ -8,14 +8,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.jspecify.annotations.Nullable;
 
 /** Adapts a persistence unit that was written for a server and its database to Narayana and H2. */
 final class UnitSettings {
     private static final String ECLIPSELINK = "org.eclipse.persistence.jpa.PersistenceProvider";
     private static final String PROVIDER = "jakarta.persistence.provider";
     private static final String ACTION = "jakarta.persistence.schema-generation.database.action";
-    private static final Set<String> GENERATORS =
-            Set.of(ACTION, "hibernate.hbm2ddl.auto", "eclipselink.ddl-generation");
+    private static final String OF_HIBERNATE = "hibernate.hbm2ddl.auto";
+    private static final String OF_ECLIPSELINK = "eclipselink.ddl-generation";
+    private static final Set<String> GENERATORS = Set.of(ACTION, OF_HIBERNATE, OF_ECLIPSELINK);
     private static final Pattern JPA = Pattern.compile("(jakarta\\.persistence|eclipselink|hibernate)\\..+");
 
     /** Settings that name another database, or peers to connect to. */
@@ -25,6 +27,7 @@ final class UnitSettings {
                     + "|hibernate\\.(dialect|connection\\.|cache\\.).*");
 
     private final Properties properties;
+    private final PersistenceProvider provider;
     private final boolean defaultSchema;
 
     UnitSettings(UnitDescriptor unit, Config config) {
@@ -48,6 +51,9 @@ final class UnitSettings {
                 config.getOptionalValue(key, String.class).ifPresent(value -> properties.setProperty(key, value));
             }
         }
+        provider = find(properties.getProperty(PROVIDER));
+        // The server's provider need not be the test's, and neither reads the other's setting.
+        properties.remove(provider.getClass().getName().equals(ECLIPSELINK) ? OF_HIBERNATE : OF_ECLIPSELINK);
         defaultSchema = GENERATORS.stream().noneMatch(properties::containsKey);
         if (defaultSchema) {
             properties.setProperty(ACTION, "create");
@@ -64,9 +70,12 @@ final class UnitSettings {
         return defaultSchema;
     }
 
-    /** The one that is named, or else one that the user has added, or else EclipseLink. */
     PersistenceProvider provider() {
-        String named = properties.getProperty(PROVIDER);
+        return provider;
+    }
+
+    /** The one that is named, or else one that the user has added, or else EclipseLink. */
+    private static PersistenceProvider find(@Nullable String named) {
         return ServiceLoader.load(PersistenceProvider.class).stream()
                 .filter(each -> named == null || each.type().getName().equals(named))
                 .min(Comparator.comparing(each -> each.type().getName().equals(ECLIPSELINK)))

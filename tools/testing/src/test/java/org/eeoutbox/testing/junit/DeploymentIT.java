@@ -48,8 +48,25 @@ class DeploymentIT {
         "jakarta.persistence.schema-generation.database.action, drop-and-create"
     })
     void deliversWith(String key, String value) throws Exception {
+        assertDelivers(Map.of(key, value));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "org.eclipse.persistence.jpa.PersistenceProvider, hibernate.hbm2ddl.auto, update",
+        "org.eclipse.persistence.jpa.PersistenceProvider, hibernate.hbm2ddl.auto, create-drop",
+        "org.eclipse.persistence.jpa.PersistenceProvider, eclipselink.ddl-generation, create-tables",
+        "org.hibernate.jpa.HibernatePersistenceProvider, hibernate.hbm2ddl.auto, update",
+        "org.hibernate.jpa.HibernatePersistenceProvider, hibernate.hbm2ddl.auto, create-drop",
+        "org.hibernate.jpa.HibernatePersistenceProvider, eclipselink.ddl-generation, create-tables"
+    })
+    void hasItsTablesWhicheverProviderTheUnitWasWrittenFor(String provider, String key, String value) throws Exception {
+        assertDelivers(Map.of("jakarta.persistence.provider", provider, key, value));
+    }
+
+    private static void assertDelivers(Map<String, String> config) throws Exception {
         try (Container container = new Container()) {
-            container.start(SHOP, Map.of(key, value));
+            container.start(SHOP, config);
             TestOutbox outbox = new TestOutbox(container);
             container.beans().select(Shop.Orders.class).get().place("ann", "tea");
             outbox.relay();
