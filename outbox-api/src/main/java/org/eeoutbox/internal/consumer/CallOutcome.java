@@ -124,13 +124,8 @@ public final class CallOutcome {
         }
     }
 
-    /**
-     * Throws a failure of any class.
-     *
-     * @param thrown nothing happens if it is {@code null}
-     * @throws Exception the failure
-     */
-    public static void raise(@Nullable Throwable thrown) throws Exception {
+    /** Throws a failure of any class, unless it is null. */
+    private static void raise(@Nullable Throwable thrown) throws Exception {
         if (thrown instanceof Error error) {
             throw error;
         }

@@ -59,6 +59,7 @@ public class ChannelExtension implements Extension {
     private final DirectChannels direct = new DirectChannels(environment);
 
     private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
+    private boolean connects = true;
     private DeploymentFacts facts;
     private DeploymentPlan plan;
     private ConsumerBeans consumerBeans;
@@ -66,6 +67,13 @@ public class ChannelExtension implements Extension {
 
     /** For the container. */
     public ChannelExtension() {}
+
+    /** For the test kit, which opens no connector and delivers the events itself. */
+    public static ChannelExtension withoutConnectors() {
+        ChannelExtension extension = new ChannelExtension();
+        extension.connects = false;
+        return extension;
+    }
 
     void event(@Observes @WithAnnotations({Outboxed.class, Inject.class}) ProcessAnnotatedType<?> type) {
         for (Class<?> eventClass : EventClasses.shownBy(type.getAnnotatedType())) {
@@ -91,14 +99,11 @@ public class ChannelExtension implements Extension {
     }
 
     void typesAreKnown(@Observes AfterTypeDiscovery discovery) {
-        facts = new DeploymentFacts(
-                ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class)),
-                Set.copyOf(events),
-                Set.copyOf(eventsOfOtherWars),
-                consumers.facts(),
-                users.byChannel(),
-                environment.support());
-        plan = new ChannelPlanner(facts).plan();
+        plan(connects ? environment.support() : MessagingSupport.KIT);
+        if (!connects && !plan.problems().isEmpty()) {
+            // The kit cannot know whether the server has Reactive Messaging, so either plan will do.
+            plan(MessagingSupport.KIT_WITH_MESSAGING);
+        }
         problems.addAll(plan.problems());
         consumerBeans = new ConsumerBeans(plan.consumers());
         defaults.hide(facts.messaging().directConnectors());
@@ -109,6 +114,17 @@ public class ChannelExtension implements Extension {
             // Otherwise the inbox would add errors for consumers that seem to be a connector's.
             consumers.takeOver(facts.consumers().methods());
         }
+    }
+
+    private void plan(MessagingSupport messaging) {
+        facts = new DeploymentFacts(
+                ConfigProvider.getConfig(ApplicationLoader.of(ChannelExtension.class)),
+                Set.copyOf(events),
+                Set.copyOf(eventsOfOtherWars),
+                consumers.facts(),
+                users.byChannel(),
+                messaging);
+        plan = new ChannelPlanner(facts).plan();
     }
 
     private void attempt(Runnable step) {
@@ -160,7 +176,9 @@ public class ChannelExtension implements Extension {
         plan = new ChannelPlanner(facts).refine(plan, late);
         plan.notices().forEach(Notice::log);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
-        direct.open(plan, facts.config(), beans);
+        if (connects) {
+            direct.open(plan, facts.config(), beans);
+        }
         wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);
     }
 

@@ -42,7 +42,7 @@ final class ChannelPlanner {
         this.facts = facts;
         this.config = facts.config();
         this.consumers =
-                new ConsumerPlanner(facts.consumers(), config, facts.messaging().directConnectors());
+                new ConsumerPlanner(facts.consumers(), config, facts.messaging().directSources());
         this.unfed = new UnfedChannels(facts.messaging(), config);
     }
 

@@ -11,9 +11,17 @@ import org.jspecify.annotations.NullMarked;
  * @param hasApi whether the application sees the API of Reactive Messaging
  * @param implemented whether it has an implementation
  * @param directConnectors the outbox's own connectors that the outbox opens itself
+ * @param directSources those whose consumers are planned as without Reactive Messaging; they differ only in the test kit
  */
 @NullMarked
-record MessagingSupport(boolean hasApi, boolean implemented, Set<String> directConnectors) {
+record MessagingSupport(boolean hasApi, boolean implemented, Set<String> directConnectors, Set<String> directSources) {
+
+    /** The test kit stands in for every connector. */
+    static final MessagingSupport KIT_WITH_MESSAGING = new MessagingSupport(true, true, Set.of(), Set.of());
+
+    /** The same, for an application whose server may leave it to the outbox to call all consumers of its own connectors. */
+    static final MessagingSupport KIT =
+            new MessagingSupport(true, true, Set.of(), Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq"));
 
     /**
      * All own connectors are direct if there is no implementation, or if the modules of an EAR share the outbox: servers
@@ -22,12 +30,10 @@ record MessagingSupport(boolean hasApi, boolean implemented, Set<String> directC
      */
     static MessagingSupport of(
             boolean hasApi, boolean implemented, boolean shared, Collection<String> own, Set<String> inOtherWars) {
-        return new MessagingSupport(
-                hasApi,
-                implemented,
-                own.stream()
-                        .filter(connector -> !implemented || shared || inOtherWars.contains(connector))
-                        .collect(Collectors.toUnmodifiableSet()));
+        Set<String> direct = own.stream()
+                .filter(connector -> !implemented || shared || inOtherWars.contains(connector))
+                .collect(Collectors.toUnmodifiableSet());
+        return new MessagingSupport(hasApi, implemented, direct, direct);
     }
 
     boolean isDirect(String connector) {

@@ -103,21 +103,6 @@ public final class Dispatcher {
         return type.cast(invoker.decode(event, type));
     }
 
-    /**
-     * Calls each consumer that takes the event, once and on this thread, also if an earlier one has failed.
-     *
-     * @throws Exception what the first failing consumer has thrown; for an encrypted event, a {@code RedactedException}
-     */
-    public void dispatch(String channel, Envelope event) throws Exception {
-        List<Failure> failures = new ArrayList<>();
-        consumers(channel)
-                .forEach(consumer ->
-                        deliver(channel, consumer, event, CallObserver.NONE).ifPresent(failures::add));
-        if (!failures.isEmpty()) {
-            CallOutcome.raise(failures.get(0).cause());
-        }
-    }
-
     /** Calls those of one consumer's methods that take the event, or else moves its order check past the event. */
     public Optional<Failure> deliver(String channel, String consumer, Envelope received, CallObserver observer) {
         Consumers all = of(channel);

@@ -23,12 +23,23 @@ final class Calls {
 
     private final Dispatcher dispatcher;
     private final BooleanSupplier stopping;
+    private final boolean repeats;
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     Calls(Dispatcher dispatcher, BooleanSupplier stopping) {
+        this(dispatcher, stopping, true);
+    }
+
+    private Calls(Dispatcher dispatcher, BooleanSupplier stopping, boolean repeats) {
         this.dispatcher = dispatcher;
         this.stopping = stopping;
+        this.repeats = repeats;
+    }
+
+    /** For a database that is never away, so that no call has to be repeated. */
+    static Calls once(Dispatcher dispatcher) {
+        return new Calls(dispatcher, () -> false, false);
     }
 
     /** What the observer throws is dropped. */
@@ -41,7 +52,8 @@ final class Calls {
         Optional<Failure> failure =
                 dispatcher.deliver(channel, consumer, event, observer).map(this::blame);
         // Our database responds, but it may have just come back. A second call tells that from another one's outage.
-        return failure.filter(first -> !Blame.isExcused(first.cause()) && Blame.isConnectionFailure(first.cause()))
+        return failure.filter(first ->
+                                repeats && !Blame.isExcused(first.cause()) && Blame.isConnectionFailure(first.cause()))
                         .isPresent()
                 ? dispatcher.deliver(channel, consumer, event, observer).map(this::blame)
                 : failure;

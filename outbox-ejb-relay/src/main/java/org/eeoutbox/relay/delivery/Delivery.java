@@ -53,12 +53,13 @@ final class Delivery {
             Dispatcher dispatcher,
             Calls calls,
             Supplier<Parking> parking,
+            boolean parks,
             Consumer<ShardId> wakeRelay) {
         this.channel = channel;
         this.dispatcher = dispatcher;
         this.calls = calls;
         this.parking = parking;
-        if (dispatcher.settings(channel).parks()) {
+        if (parks) {
             for (String consumer : dispatcher.consumers(channel)) {
                 holds.put(consumer, new Hold(dispatcher, channel, consumer, parking, wakeRelay));
             }

@@ -59,7 +59,7 @@ public final class DeliveryEngine {
             int concurrency =
                     settings.concurrency().orElse(dispatcher.isLocal(channel) ? defaults.localConcurrency() : 1);
             CallScheduler scheduler = new CallScheduler(settings, concurrency, threads, System::nanoTime);
-            Delivery delivery = new Delivery(channel, dispatcher, calls, parking, this::parked);
+            Delivery delivery = new Delivery(channel, dispatcher, calls, parking, settings.parks(), this::parked);
             schedulers.put(channel, scheduler);
             deliveries.put(channel, delivery);
             if (dispatcher.isLocal(channel)) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,6 +42,7 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -240,6 +242,13 @@ class TypedConsumersTest {
         SUBSCRIBED.clear();
     }
 
+    private static void deliver(Dispatcher dispatcher, Envelope event) throws Exception {
+        Optional<Throwable> failure = new ManualDelivery(dispatcher, () -> null, false).received("outbox", event);
+        if (failure.isPresent()) {
+            throw (Exception) failure.get();
+        }
+    }
+
     private static Envelope event(String type, int version, String subtype, String amount) {
         return new Envelope(
                 EventMetadata.of(
@@ -252,10 +261,10 @@ class TypedConsumersTest {
     void aMessageChoosesOnlyAmongTheDeclaredClasses() throws Exception {
         Dispatcher dispatcher = start(List.of(Typed.class));
 
-        dispatcher.dispatch("outbox", event("paid", 2, Plain.class.getName(), "1"));
-        dispatcher.dispatch("outbox", event("card", 9, "TypedConsumersTest.Issued", "2"));
-        dispatcher.dispatch("outbox", event(Plain.class.getName(), 1, "", "3"));
-        assertThatThrownBy(() -> dispatcher.dispatch("outbox", event("card", 1, "TypedConsumersTest.Plain", "4")))
+        deliver(dispatcher, event("paid", 2, Plain.class.getName(), "1"));
+        deliver(dispatcher, event("card", 9, "TypedConsumersTest.Issued", "2"));
+        deliver(dispatcher, event(Plain.class.getName(), 1, "", "3"));
+        assertThatThrownBy(() -> deliver(dispatcher, event("card", 1, "TypedConsumersTest.Plain", "4")))
                 .hasMessageContaining("cannot be read as");
 
         assertThat(RECEIVED).containsExactly(new Paid(1), new Issued(2));
@@ -280,7 +289,7 @@ class TypedConsumersTest {
                         "Add the producer's key",
                         new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[0]),
                         "ce_type")
-                .forEach((event, text) -> assertThatThrownBy(() -> dispatcher.dispatch("outbox", event))
+                .forEach((event, text) -> assertThatThrownBy(() -> deliver(dispatcher, event))
                         .hasMessageContaining(text)
                         .hasMessageNotContaining("secret")
                         .hasNoCause());
@@ -291,7 +300,7 @@ class TypedConsumersTest {
     void aNackFailsTheDeliveryButNotTheOtherConsumers() {
         Dispatcher dispatcher = start(List.of(Raw.class));
 
-        assertThatThrownBy(() -> dispatcher.dispatch("outbox", event("any", 1, "", "1")))
+        assertThatThrownBy(() -> deliver(dispatcher, event("any", 1, "", "1")))
                 .isInstanceOf(IOException.class)
                 .hasMessage("{\"amount\":1}");
         assertThat(RECEIVED).containsExactly(12);

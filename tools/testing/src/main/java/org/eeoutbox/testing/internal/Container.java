@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.spi.RelayMode;
 import org.jboss.weld.config.ConfigurationKey;
 import org.jboss.weld.environment.se.ContainerLifecycleObserver;
@@ -124,13 +125,15 @@ public final class Container implements AutoCloseable {
                 .property(ConfigurationKey.CONCURRENT_DEPLOYMENT.get(), false)
                 .property(ConfigurationKey.PRELOADER_THREAD_POOL_SIZE.get(), 0)
                 .addBeanClass(Demarcation.class)
-                .addBeanClass(NoMessaging.class)
                 .addExtension(new ServerBeans());
         deployment.beans().forEach(builder::addBeanClass);
         ServiceLoader.load(Extension.class).stream()
                 .filter(extension ->
                         !UNUSED_EXTENSIONS.matcher(extension.type().getName()).matches())
-                .forEach(extension -> builder.addExtension(extension.get()));
+                .forEach(extension -> builder.addExtension(
+                        extension.type() == ChannelExtension.class
+                                ? ChannelExtension.withoutConnectors()
+                                : extension.get()));
         return builder;
     }
 

@@ -7,43 +7,78 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.engine.RedactedException;
 
-/** Calls the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */
+/** Delivers to the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */
 final class Consumers {
-    private record Delivery(String channel, Envelope event) {}
+    private record Delivered(String channel, Envelope event) {}
 
     private final Dispatcher dispatcher;
-    private final Map<String, Delivery> delivered = new LinkedHashMap<>();
+    private final Supplier<Parking> parking;
+    private final Map<String, Delivered> delivered = new LinkedHashMap<>();
     private final Deque<ConsumerFailedException> failures = new ArrayDeque<>();
+    private ManualDelivery delivery;
+    private boolean parks;
+    private long sequence;
 
-    Consumers(Dispatcher dispatcher) {
+    Consumers(Dispatcher dispatcher, Supplier<Parking> parking) {
         this.dispatcher = dispatcher;
+        this.parking = parking;
+        this.delivery = new ManualDelivery(dispatcher, parking, false);
     }
 
     Set<String> channels() {
         return dispatcher.channels();
     }
 
-    /** Like a broker, keeps the event for redelivery even if a consumer fails. */
-    void fromBroker(String channel, Envelope event) {
-        Delivery delivery = new Delivery(channel, event);
-        delivered.put(event.metadata().id(), delivery);
-        attempt(delivery);
+    Set<String> parkedChannels() {
+        return delivery.parkedChannels();
     }
 
-    /** Returns the failure, after which the retry is up to the relay. */
-    Optional<Throwable> local(String channel, Envelope event) {
-        Delivery delivery = new Delivery(channel, event);
-        Optional<Throwable> failure = attempt(delivery);
-        if (failure.isEmpty()) {
-            delivered.put(event.metadata().id(), delivery);
+    void enableParking() {
+        if (parkedChannels().isEmpty()) {
+            throw new IllegalStateException("No channel parks its events. Set 'outbox.consumer.<channel>.on-failure' to"
+                    + " 'quarantine' for one of " + new TreeSet<>(channels()) + ".");
+        }
+        parks = true;
+        delivery = new ManualDelivery(dispatcher, parking, true);
+    }
+
+    /** Only an event that has a sequence waits behind its aggregate's parked ones. */
+    void fromOtherService(String channel, OutboxMessage message) {
+        boolean numbered =
+                parks && message.ordered() && dispatcher.settings(channel).parks();
+        fromBroker(
+                channel, EventCodec.envelope(message, numbered ? OptionalLong.of(++sequence) : OptionalLong.empty()));
+    }
+
+    /** Like a broker, keeps the event for redelivery even if a consumer fails. */
+    void fromBroker(String channel, Envelope event) {
+        delivered.put(event.metadata().id(), new Delivered(channel, event));
+        receive(channel, event);
+    }
+
+    /** Takes a local event or a parked copy. Returns the failure, after which the retry is up to the relay. */
+    Optional<Throwable> fromRelay(OutboxEvent event, String source) {
+        Optional<Throwable> failure =
+                attempt(event.channel(), event.message().type(), () -> delivery.claimed(event, source));
+        if (failure.isEmpty() && channels().contains(event.channel())) {
+            Envelope sent = Envelope.of(event, source);
+            Envelope relayed = new Envelope(new RelayedEvent(sent.metadata()), sent.payload());
+            delivered.put(sent.metadata().id(), new Delivered(event.channel(), relayed));
         }
         return failure;
     }
@@ -52,35 +87,29 @@ final class Consumers {
         if (delivered.isEmpty()) {
             throw new IllegalStateException("No event has reached a consumer yet. Call relay() or receive() first.");
         }
-        delivered.values().forEach(this::attempt);
+        delivered.values().forEach(each -> receive(each.channel(), each.event()));
     }
 
-    private Optional<Throwable> attempt(Delivery delivery) {
+    private void receive(String channel, Envelope event) {
+        attempt(channel, event.metadata().type(), () -> delivery.received(channel, event));
+    }
+
+    private Optional<Throwable> attempt(String channel, String type, Supplier<Optional<Throwable>> attempt) {
+        Optional<Throwable> failure;
         try {
             // As on a server, the consumer shares neither the caller's thread nor its request context.
-            CompletableFuture.runAsync(
-                            () -> dispatch(delivery),
-                            task -> RelayRun.daemon(task).start())
+            failure = CompletableFuture.supplyAsync(
+                            attempt, task -> RelayRun.daemon(task).start())
                     .get();
-            return Optional.empty();
         } catch (ExecutionException e) {
-            Throwable cause = requireNonNull(e.getCause());
-            failures.add(new ConsumerFailedException(
-                    delivery.channel(), delivery.event().metadata().type(), RedactedException.original(cause)));
-            return Optional.of(cause);
+            failure = Optional.of(requireNonNull(e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(
-                    "Interrupted while a consumer of '" + delivery.channel() + "' was running.", e);
+            throw new IllegalStateException("Interrupted while a consumer of '" + channel + "' was running.", e);
         }
-    }
-
-    private void dispatch(Delivery delivery) {
-        try {
-            dispatcher.dispatch(delivery.channel(), delivery.event());
-        } catch (Exception e) {
-            throw new CompletionException(e);
-        }
+        failure.ifPresent(
+                cause -> failures.add(new ConsumerFailedException(channel, type, RedactedException.original(cause))));
+        return failure;
     }
 
     /** Throws and forgets the failures since the last call. */

@@ -67,9 +67,12 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
 
     /** With a new id and no sequence. */
     static Envelope envelope(OutboxMessage message) {
+        return envelope(message, OptionalLong.empty());
+    }
+
+    static Envelope envelope(OutboxMessage message, OptionalLong sequence) {
         return Envelope.of(
-                new OutboxEvent(
-                        UUID.randomUUID(), message, OptionalLong.empty(), OptionalLong.empty(), Instant.now(), 0, 1),
+                new OutboxEvent(UUID.randomUUID(), message, sequence, OptionalLong.empty(), Instant.now(), 0, 1),
                 SOURCE);
     }
 

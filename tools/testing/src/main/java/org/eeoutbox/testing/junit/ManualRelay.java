@@ -63,6 +63,14 @@ final class ManualRelay {
         int limit = published.size() + backlog + MAX_FOLLOW_UPS;
         Set<String> available = new HashSet<>(channels());
         store.open(available);
+        // First, so that what is parked in this run stays for the next.
+        Set<String> parked = new HashSet<>(consumers.parkedChannels());
+        available.removeAll(parked);
+        drain(parked, settings, limit);
+        drain(available, settings, limit);
+    }
+
+    private void drain(Set<String> available, RelaySettings settings, int limit) {
         for (Optional<String> next = next(available); next.isPresent(); next = next(available)) {
             if (!new RelayRun(store, next.get(), classifier, event -> send(event, settings.source(), limit))
                     .drain(settings.relay())) {
@@ -84,15 +92,16 @@ final class ManualRelay {
                     + event.message().type() + "'. Check them for a cycle.");
         }
         String channel = event.channel();
+        boolean copy = consumers.parkedChannels().contains(channel);
         Optional<Throwable> nack = Optional.empty();
         if (failed.contains(channel)) {
             nack = Optional.of(new IOException("The test has called failChannel for '" + channel + "'."));
-        } else if (channels.isLocal(channel)) {
-            nack = consumers.local(channel, Envelope.of(event, source));
+        } else if (copy || channels.isLocal(channel)) {
+            nack = consumers.fromRelay(event, source);
         } else if (consumers.channels().contains(channel)) {
             consumers.fromBroker(channel, Envelope.of(event, source));
         }
-        if (nack.isEmpty()) {
+        if (nack.isEmpty() && !copy) {
             published.add(event.message());
         }
         return nack;

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxOperations;
@@ -37,18 +38,21 @@ public final class TestOutbox {
         stored = new StoredEvents(
                 container.dataSource(), beans.select(Schema.class).get());
         codec = new EventCodec(beans, dispatcher, ConfigProvider.getConfig());
-        consumers = new Consumers(dispatcher);
+        consumers = new Consumers(dispatcher, beans.select(Parking.class)::get);
         relay = new ManualRelay(beans, consumers);
         operations = beans.select(OperationsDatabase.class).get();
     }
 
     /**
-     * Reads all committed events from the outbox tables, whether published or not.
+     * Reads all committed events from the outbox tables, whether published or not. Parked copies are left out.
      *
      * @return the messages, in the order in which they were stored
      */
     public List<OutboxMessage> committed() {
-        return read(StoredEvents.PENDING, StoredEvents.WAITING, StoredEvents.QUARANTINED, StoredEvents.PUBLISHED);
+        return read(StoredEvents.PENDING, StoredEvents.WAITING, StoredEvents.QUARANTINED, StoredEvents.PUBLISHED)
+                .stream()
+                .filter(message -> !isParked(message))
+                .toList();
     }
 
     /**
@@ -121,6 +125,33 @@ public final class TestOutbox {
     }
 
     /**
+     * From now on, parks a consumer's failed events on the channels that have {@code on-failure=quarantine}, as a server
+     * does. Such a failure no longer throws, and the aggregate's later events are parked behind it. Each later {@link #relay}
+     * gives a copy one attempt, and throws if that fails.
+     *
+     * @throws IllegalStateException if no channel has that setting
+     */
+    public void enableParking() {
+        consumers.enableParking();
+    }
+
+    /**
+     * Reads the {@linkplain #enableParking parked} copies that their consumers have yet to process. They are also among
+     * the {@linkplain #pending() pending} or the {@linkplain #quarantined() quarantined} events.
+     *
+     * @return the copies, each on the channel {@code <channel>@<consumer>}, in the order in which they were stored
+     */
+    public List<OutboxMessage> parked() {
+        return read(StoredEvents.PENDING, StoredEvents.WAITING, StoredEvents.QUARANTINED).stream()
+                .filter(this::isParked)
+                .toList();
+    }
+
+    private boolean isParked(OutboxMessage message) {
+        return message.channel().filter(consumers.parkedChannels()::contains).isPresent();
+    }
+
+    /**
      * Publishes all that is due, including up to 1,000 events that consumers fire meanwhile. An event whose local
      * consumer fails gets one attempt per call, without the back-off.
      *
@@ -176,7 +207,7 @@ public final class TestOutbox {
     public void receive(OutboxMessage message) {
         transactions.requireNone("receive()");
         String channel = known(message.channel().orElse(""), consumers.channels(), "Channels with typed consumers");
-        consumers.fromBroker(channel, EventCodec.envelope(message));
+        consumers.fromOtherService(channel, message);
         consumers.report();
     }
 

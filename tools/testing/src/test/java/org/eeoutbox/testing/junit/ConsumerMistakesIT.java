@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -24,6 +25,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.LocalChannel;
+import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.Upcaster;
@@ -95,6 +97,10 @@ class ConsumerMistakesIT {
         return container.beans().select(ChannelExtension.class).get().dispatcher(container.beans());
     }
 
+    private static Optional<Throwable> deliver(Dispatcher dispatcher, String channel, Envelope event) {
+        return new ManualDelivery(dispatcher, () -> null, false).received(channel, event);
+    }
+
     @AfterEach
     void stop() {
         LOGGER.setFilter(null);
@@ -119,7 +125,8 @@ class ConsumerMistakesIT {
                         encrypted("error", "2"), List.of("AssertionError", "Leaking.on("),
                         encrypted("old", "1"), List.of("Leaking.upcast("),
                         encrypted("new", "3"), List.of("Upgrade the consumer"))
-                .forEach((event, kept) -> assertThatThrownBy(() -> dispatcher.dispatch("orders", event))
+                .forEach((event, kept) -> assertThat(deliver(dispatcher, "orders", event))
+                        .get()
                         .satisfies(failure -> {
                             assertThat(Throwables.getStackTrace(failure))
                                     .contains(kept)
@@ -129,7 +136,7 @@ class ConsumerMistakesIT {
                         }));
         assertThat(String.join("", log)).contains("OUTBOX-323").doesNotContain("s3cret");
 
-        Consumers kit = new Consumers(dispatcher);
+        Consumers kit = new Consumers(dispatcher, () -> null);
         kit.fromBroker("orders", encrypted("old", "1"));
         assertThatThrownBy(kit::report).hasCauseInstanceOf(OutboxPayloadException.class);
     }
@@ -157,8 +164,8 @@ class ConsumerMistakesIT {
                         "outbox.consumer.orders.unknown-types", "skip",
                         "OUTBOX_CONSUMER_PAYMENTS_ON_FAILURE", "skip",
                         "outbox.consumer.payments.on.failure", "skip"));
-        dispatcher.dispatch("orders", encrypted("local", "1"));
-        dispatcher.dispatch("payments", encrypted("remote", "1"));
+        assertThat(deliver(dispatcher, "orders", encrypted("local", "1"))).isEmpty();
+        assertThat(deliver(dispatcher, "payments", encrypted("remote", "1"))).isEmpty();
 
         assertThat(log)
                 .filteredOn(line -> line.startsWith("WARNING"))

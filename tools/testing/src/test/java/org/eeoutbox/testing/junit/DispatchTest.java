@@ -2,7 +2,6 @@ package org.eeoutbox.testing.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,6 +12,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
@@ -27,6 +27,7 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -172,6 +173,7 @@ public class DispatchTest {
     @Test
     void oneConsumersFailureMakesNoGapForAnother() {
         Dispatcher dispatcher = beans.select(ChannelExtension.class).get().dispatcher(beans);
+        ManualDelivery delivery = new ManualDelivery(dispatcher, () -> null, false);
         long sequence = 0;
         for (String type : List.of("paid", "noted", "paid", "paid")) {
             sequence++;
@@ -188,8 +190,8 @@ public class DispatchTest {
                     Instant.EPOCH,
                     0,
                     sequence);
-            Throwable failure = catchThrowable(() -> dispatcher.dispatch("payments", Envelope.of(event, "/shop")));
-            assertThat(failure != null).isEqualTo(type.equals("noted"));
+            Optional<Throwable> failure = delivery.received("payments", Envelope.of(event, "/shop"));
+            assertThat(failure.isPresent()).isEqualTo(type.equals("noted"));
         }
 
         assertThat(Effects.all()).containsExactly("paid 1", "paid 3", "paid 4");

@@ -60,6 +60,7 @@ public final class Shop {
     @ApplicationScoped
     public static class Billing {
         private final Map<String, Exception> failures = new ConcurrentHashMap<>();
+        private final List<String> calls = new CopyOnWriteArrayList<>();
         private final List<String> seen = new CopyOnWriteArrayList<>();
 
         @PersistenceContext
@@ -86,6 +87,7 @@ public final class Shop {
         }
 
         private void bill(String item) throws Exception {
+            calls.add(item);
             Invoice invoice = new Invoice();
             invoice.item = item;
             em.persist(invoice);
@@ -104,6 +106,10 @@ public final class Shop {
 
         Map<String, Exception> failures() {
             return failures;
+        }
+
+        List<String> calls() {
+            return calls;
         }
 
         List<String> seen() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -120,6 +121,18 @@ class TestOutboxTest {
         assertThat(billing.billed()).containsExactly("jam", "tea", "milk");
     }
 
+    /** A server repeats such a call at once, to learn whose database has failed. */
+    @Test
+    void aLostConnectionIsOneCallToo() {
+        billing.failures().put("tea", new SQLTransientConnectionException("Another database"));
+        orders.place("ann", "tea");
+
+        assertThatThrownBy(outbox::relay).hasRootCauseMessage("Another database");
+
+        assertThat(billing.seen()).containsExactly("tea");
+        assertThat(billing.calls()).containsExactly("tea");
+    }
+
     @Test
     void aDelayedMessageWaitsUntilItIsReleased() {
         outbox.inTransaction(() -> messages.append(OutboxMessage.about("invoice", "1")
@@ -143,6 +156,8 @@ class TestOutboxTest {
         assertThatThrownBy(() -> outbox.failChannel("order")).hasMessageContaining("[invoices, orders]");
         assertThatThrownBy(() -> outbox.receive("invoices", "x", "{}")).hasMessageContaining("[orders, payments]");
         assertThatThrownBy(() -> outbox.committed(String.class)).hasMessageContaining("has no event type");
+        assertThatThrownBy(outbox::enableParking)
+                .hasMessageContaining("on-failure' to 'quarantine' for one of [orders, payments]");
         assertThatThrownBy(outbox::redeliver).hasMessageContaining("Call relay() or receive() first");
         assertThatThrownBy(() -> outbox.inTransaction(outbox::relay)).hasMessageContaining("inside a transaction");
         assertThatThrownBy(() -> OutboxTestExtension.parse("outbox.shards")).hasMessageContaining("key=value");

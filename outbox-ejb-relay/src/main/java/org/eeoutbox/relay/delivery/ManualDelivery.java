@@ -1,0 +1,77 @@
+package org.eeoutbox.relay.delivery;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.Dispatcher;
+
+/**
+ * The engine's delivery without its schedulers, for the test kit: each method makes one attempt on the calling thread, and
+ * returns the first failure. Calls have no timeout. Thread-safe.
+ */
+public final class ManualDelivery {
+
+    private record Parked(Delivery delivery, String consumer) {}
+
+    private final Supplier<Parking> parking;
+    private final Map<String, Delivery> deliveries = new HashMap<>();
+    private final Map<String, Parked> parked = new HashMap<>();
+
+    /** Unless {@code parks} is set, a channel with {@code on-failure=quarantine} fails like any other. */
+    public ManualDelivery(Dispatcher dispatcher, Supplier<Parking> parking, boolean parks) {
+        this.parking = parking;
+        Calls calls = Calls.once(dispatcher);
+        for (String channel : dispatcher.channels()) {
+            boolean configured = dispatcher.settings(channel).parks();
+            Delivery delivery = new Delivery(channel, dispatcher, calls, parking, parks && configured, shard -> {});
+            deliveries.put(channel, delivery);
+            for (String consumer : configured ? dispatcher.consumers(channel) : List.<String>of()) {
+                parked.put(Parking.channel(channel, consumer), new Parked(delivery, consumer));
+            }
+        }
+    }
+
+    /** The channels of parked copies, whether or not this instance parks. */
+    public Set<String> parkedChannels() {
+        return Set.copyOf(parked.keySet());
+    }
+
+    /** Delivers an event that has no row in the outbox, to a channel that has consumers. */
+    public Optional<Throwable> received(String channel, Envelope event) {
+        return run(of(channel).received(event));
+    }
+
+    /** Delivers a row that the relay has claimed: a local event, or a parked copy. */
+    public Optional<Throwable> claimed(OutboxEvent event, String source) {
+        LocalRow row = new LocalRow(event, parking);
+        Parked copy = parked.get(event.channel());
+        return run(
+                copy == null
+                        ? of(event.channel()).local(row, source)
+                        : copy.delivery().parked(row, copy.consumer()));
+    }
+
+    private Delivery of(String channel) {
+        return requireNonNull(deliveries.get(channel), channel);
+    }
+
+    /** No queue drains meanwhile, so an attempt's few waits take no time. */
+    private static Optional<Throwable> run(Attempt attempt) {
+        Attempt.Result result;
+        do {
+            result = attempt.run(CallObserver.NONE);
+        } while (result instanceof Attempt.Waiting);
+        return result instanceof Attempt.Failed failed
+                ? Optional.of(failed.failure().cause())
+                : Optional.empty();
+    }
+}
