@@ -13,24 +13,27 @@ import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples as each release compiled and configured them, with today's jars. */
 class ReleasedWarIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    @Test
-    void anOrderIsPublishedAndBilled() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"b4be424", "b98b54c4"})
+    void anOrderIsPublishedAndBilled(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 3);
             kafka.createTopic("invoices", 3);
-            try (PayaraMicro orders = start("orders", postgres, kafka)) {
+            try (PayaraMicro orders = start(release, "orders", postgres, kafka)) {
                 orders.awaitReady(orders.uri().resolve("api/application.wadl"), ShopClient.TIMEOUT);
                 new ShopClient(orders.uri().resolve("api/"))
                         .post("orders", "application/json", "{\"customer\":\"ada\",\"total\":19.99}");
 
-                try (PayaraMicro billing = start("billing", postgres, kafka)) {
+                try (PayaraMicro billing = start(release, "billing", postgres, kafka)) {
                     ShopClient invoices = new ShopClient(billing.uri().resolve("api/customers/ada/"));
                     billing.awaitReady(invoices.api().resolve("invoices"), ShopClient.TIMEOUT);
                     await().atMost(ShopClient.TIMEOUT)
@@ -41,6 +44,7 @@ class ReleasedWarIT {
         }
     }
 
+    /** The third release has the same classes and configuration. */
     @Test
     void theQuickstartDeliversToItsTypedConsumer() throws Exception {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b8c7fb19/shop.war"), directory)
@@ -57,11 +61,15 @@ class ReleasedWarIT {
         }
     }
 
-    private PayaraMicro start(String name, Postgres postgres, KafkaBroker kafka) throws IOException {
-        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b4be424/" + name + ".war"), directory)
-                // Their poms know no starter, and so get nothing that only the starter adds.
+    private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
+        War war = War.copy(
+                        GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/" + name + ".war"),
+                        directory)
+                // The first release's poms know no starter, and so get nothing that only the starter adds.
                 .withLibrariesOf(
-                        GettingStarted.WAR, jar -> !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));
+                        GettingStarted.WAR,
+                        jar -> !release.equals("b4be424")
+                                || !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));
         return PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve(name))
@@ -69,6 +77,7 @@ class ReleasedWarIT {
                 .jdbcResource(JdbcResource.of("jdbc/" + name, postgres))
                 .systemProperty("outbox.schema", "create")
                 .systemProperty("mp.messaging.connector.smallrye-kafka.bootstrap.servers", kafka.bootstrapServers())
+                .systemProperty("kafka.bootstrap.servers", kafka.bootstrapServers())
                 .deploy(war.path(), "/")
                 .start();
     }
