@@ -116,7 +116,7 @@ class ChannelPlanTest {
             """)
     void plansAChannel(
             String source, String connector, String packagings, ChannelPlan.Transport relay, String callers) {
-        for (String packaging : packagings.split(" ")) {
+        for (String packaging : packagings.split(" ", -1)) {
             List<DeploymentFacts> facts = SIGNATURES.stream()
                     .map(signature -> facts(signature, packaging, settings(source, connector)))
                     .toList();
@@ -176,7 +176,7 @@ class ChannelPlanTest {
         Map<String, String> settings = settings("incoming", connector);
         Map<String, Object> map = new HashMap<>();
         if (setting != null) {
-            String[] parts = setting.split("[ =]");
+            String[] parts = setting.split("[ =]", -1);
             switch (parts[0]) {
                 case "map" -> map.put(parts[1], parts[2]);
                 case "consumer" -> settings.put("outbox.consumer.orders." + parts[1], parts[2]);
