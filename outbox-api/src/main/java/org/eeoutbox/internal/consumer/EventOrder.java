@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.consumer;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -24,6 +25,11 @@ public record EventOrder(Map<String, String> headers) {
 
     /** The headers that say whose sequence an event has. */
     private static final List<String> COUNTER = List.of("ce.source", "ce.channel", "ce.subject");
+
+    private static final String TIMESTAMP = "outbox.timestamp";
+
+    /** An event has its time from its firing and its sequence from its commit, so overlapping transactions invert the times. */
+    private static final Duration OVERLAP = Duration.ofMinutes(5);
 
     /**
      * Finds where its producer has placed the event.
@@ -58,15 +64,21 @@ public record EventOrder(Map<String, String> headers) {
     }
 
     /**
-     * Recognises the redelivery of an earlier event. Neither number proves that, since counters and topics can start again.
+     * Recognises the redelivery of an earlier event. One number alone does not prove that, since counters and topics can start
+     * again, so the time must agree with it.
      *
      * @param other another event
-     * @return whether its sequence or its Kafka offset is lower, and neither these nor its time say otherwise
+     * @return whether its sequence or its Kafka offset is lower, and nothing says otherwise
      */
     public boolean arrivedBefore(EventOrder other) {
-        List<Boolean> evidence = Stream.concat(bySequence(other).stream(), byOffset(other).stream())
-                .toList();
-        return !evidence.isEmpty() && !evidence.contains(false) && !isStampedAfter(other);
+        Optional<Boolean> sequence = bySequence(other);
+        Optional<Boolean> offset = byOffset(other);
+        if (sequence.isEmpty()) {
+            return offset.orElse(false)
+                    && !isLess(other.number(TIMESTAMP), number(TIMESTAMP)).orElse(false);
+        }
+        Optional<Instant> latest = other.time().map(time -> time.plus(OVERLAP));
+        return sequence.get() && offset.orElseGet(() -> !isLess(latest, time()).orElse(false));
     }
 
     private Optional<Boolean> bySequence(EventOrder other) {
@@ -82,12 +94,6 @@ public record EventOrder(Map<String, String> headers) {
         boolean samePartition = Stream.of("outbox.topic", "outbox.partition")
                 .allMatch(name -> Objects.equals(headers.get(name), other.headers.get(name)));
         return samePartition ? isLess(number("outbox.offset"), other.number("outbox.offset")) : Optional.empty();
-    }
-
-    private boolean isStampedAfter(EventOrder other) {
-        return isLess(other.number("outbox.timestamp"), number("outbox.timestamp"))
-                .or(() -> isLess(other.time(), time()))
-                .orElse(false);
     }
 
     private static <T extends Comparable<T>> Optional<Boolean> isLess(Optional<T> one, Optional<T> other) {

@@ -93,9 +93,10 @@ public interface Parking {
      * Finds out whether the inbox has to process a parked event without its predecessor.
      *
      * @param copy the parked event
-     * @return whether the predecessor's copy was skipped or discarded, and no earlier one is still parked
+     * @param consumer its name in the inbox
+     * @return whether the predecessor's copy was skipped or discarded, and no earlier one that could still be processed is parked
      */
-    boolean followsSkip(OutboxEvent copy);
+    boolean followsSkip(OutboxEvent copy, String consumer);
 
     /**
      * Commits a copy, behind its aggregate's earlier ones if it is ordered, unless it is parked already.

@@ -32,6 +32,8 @@ class EventOrderTest {
             another partition             | ce.sequence=9 outbox.partition=1                                 | true  | true
             a broker without offsets      | ce.sequence=9 outbox.offset= outbox.timestamp=                   | true  | true
             a restarted counter           | ce.sequence=1 outbox.offset= outbox.timestamp= ce.time=2026-01-01T12:00:00-01:00 | true | false
+            overlapping transactions      | ce.sequence=9 outbox.offset= ce.time=2026-01-01T12:00:01Z        | true  | true
+            inverted timestamps           | ce.sequence=9 outbox.offset=99 outbox.timestamp=5005             | true  | true
             an unreadable time            | ce.sequence=9 outbox.offset= outbox.timestamp= ce.time=noon      | true  | true
             another source                | ce.sequence=9 outbox.offset= ce.source=/other                    | false | false
             another channel               | ce.sequence=9 outbox.offset= ce.channel=other                    | false | false

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -31,6 +32,13 @@ final class CopyId {
             "ce.tracestate");
 
     private CopyId() {}
+
+    /** The id that the release b98b54c4 gave a CloudEvent's copy. Only the inbox may take it for the message's identity. */
+    static Optional<UUID> inEarlierRelease(OutboxMessage copy) {
+        String prefix = copy.channel().orElseThrow() + '\n' + copy.headers().getOrDefault("ce.source", "") + '\n';
+        return Optional.ofNullable(copy.headers().get("ce.id"))
+                .map(id -> UUID.nameUUIDFromBytes((prefix + id).getBytes(UTF_8)));
+    }
 
     /** With the inbox, a producer's duplicate of a numbered event has the same id too, since it would have no effect. */
     static UUID of(OutboxMessage copy, boolean inbox) {

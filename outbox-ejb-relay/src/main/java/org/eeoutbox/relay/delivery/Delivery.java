@@ -225,9 +225,12 @@ final class Delivery {
             copy.requireUnchanged();
             OutboxMessage message = copy.event().message();
             boolean local = dispatcher.isLocal(channel);
-            Envelope event = ParkedCopy.restore(message, parking.get().followsSkip(copy.event()));
-            handOver(message, event.metadata());
-            return Attempt.result(call(consumer, local ? relayed(event) : event, watch));
+            Envelope event = ParkedCopy.restore(message, parking.get().followsSkip(copy.event(), consumer));
+            Optional<Failure> failure = call(consumer, local ? relayed(event) : event, watch);
+            if (failure.isEmpty()) {
+                handOver(message, event.metadata());
+            }
+            return Attempt.result(failure);
         }
 
         /** A consumer that was added for an unknown type has no copy of its own, so it gets one now. */

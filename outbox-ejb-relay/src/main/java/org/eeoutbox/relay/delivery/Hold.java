@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -76,7 +77,9 @@ final class Hold {
         OutboxMessage message = copy.get();
         EventOrder order = new EventOrder(message.headers());
         if (isOrderedByInbox(order) && parking.get().hasLater(key, order)) {
-            return parking.get().contains(id(message)) ? Decision.PARKED_ALREADY : callEarly(key, order);
+            boolean parked = Stream.concat(Stream.of(id(message)), CopyId.inEarlierRelease(message).stream())
+                    .anyMatch(parking.get()::contains);
+            return parked ? Decision.PARKED_ALREADY : callEarly(key, order);
         }
         // One copy settles it for nearly all events.
         if (arrivedBefore(order, key, 1) && arrivedBefore(order, key, MAX_COMPARED)) {

@@ -78,8 +78,8 @@ public final class JdbcParking implements Parking {
     }
 
     @Override
-    public boolean followsSkip(OutboxEvent copy) {
-        return read(sql -> new SkippedCopies(sql, copy).excusePredecessor());
+    public boolean followsSkip(OutboxEvent copy, String consumer) {
+        return read(sql -> new SkippedCopies(sql, copy).excusePredecessor(consumer));
     }
 
     private <T> T read(LocalTransaction.Work<T> query) {

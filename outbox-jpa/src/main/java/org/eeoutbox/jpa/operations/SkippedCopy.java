@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.jpa.store.SkippedCopies;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the audit records of a parked copy that is skipped or discarded, for {@link org.eeoutbox.jpa.store.SkippedCopies}.
+ * What the audit records of a parked copy that is skipped or discarded, for {@link SkippedCopies}.
  *
  * @param sequence its number among its aggregate's copies; empty if it is unordered
  * @param origin where its producer has placed the event; empty if nowhere
@@ -22,7 +23,7 @@ record SkippedCopy(OptionalLong sequence, Optional<Position> origin) {
     List<@Nullable Object> values() {
         return Arrays.asList(
                 sequence.isPresent() ? sequence.getAsLong() : null,
-                origin.map(Position::source).orElse(null),
+                origin.map(SkippedCopies::source).orElse(null),
                 origin.map(Position::sequence).orElse(null));
     }
 }

@@ -52,8 +52,8 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return queued(event.counter(), " DESC", 1).stream().anyMatch(event::precedes);
     }
 
-    /** Whether the first copy from an event's counter precedes it, or one outside the queue does. */
-    boolean hasEarlier(EventOrder event) throws SQLException {
+    /** The copies that precede an event, among the queue's first from its counter and those outside the queue. */
+    List<EventOrder> earlierThan(EventOrder event) throws SQLException {
         Where unordered = new Where("sequence IS NULL", List.of());
         return Stream.concat(
                         queued(event.counter(), "", 1).stream(),
@@ -63,7 +63,8 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
                                 event.counter(),
                                 " ORDER BY position" + sql.syntax().limit(MAX_OUTSIDE))
                                 .stream())
-                .anyMatch(copy -> copy.precedes(event));
+                .filter(copy -> copy.precedes(event))
+                .toList();
     }
 
     /** A quarantined copy that does not block its aggregate was skipped. */

@@ -5,6 +5,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Sequences;
+import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
@@ -26,16 +27,34 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
         return sql.exists("SELECT 1 FROM outbox_schema WHERE version = 5");
     }
 
-    /** False while an earlier event is still parked, since that one would be late afterwards. */
-    public boolean excusePredecessor() throws SQLException {
+    /** What the audit stores of a source. It may contain the aggregate's id, which an erasure would not remove from there. */
+    public static String source(Position position) {
+        return position.source().replace(position.aggregateId(), "*");
+    }
+
+    /** A recorded skip excuses nothing while an earlier event is parked, since that one would be late afterwards. */
+    public boolean excusePredecessor(String consumer) throws SQLException {
         EventOrder event = new EventOrder(copy.message().headers());
         Position position = event.position().orElse(null);
         if (position == null || position.previousSequence().isEmpty()) {
             return false;
         }
         long skipped = skippedJustBefore();
-        boolean excused = canBeRecorded(sql) ? isRecorded(position) || !areRecorded(skipped) : skipped > 0;
-        return excused && !new ParkedQueue(sql, aggregate(), copy.shard()).hasEarlier(event);
+        if (!canBeRecorded(sql)) {
+            return skipped > 0;
+        }
+        return !areRecorded(skipped) || (isRecorded(position) && !isEarlierParked(event, position, consumer));
+    }
+
+    /** An event that is late already does not count. */
+    private boolean isEarlierParked(EventOrder event, Position position, String consumer) throws SQLException {
+        SequenceKey key =
+                new SequenceKey(consumer, position.source(), position.aggregateType(), position.aggregateId());
+        String query = "SELECT last_sequence FROM outbox_inbox_sequence" + SequenceKey.WHERE;
+        long last = sql.first(row -> row.getLong(1), query, key.parameters()).orElse(Long.MIN_VALUE);
+        return new ParkedQueue(sql, aggregate(), copy.shard())
+                .earlierThan(event).stream()
+                        .anyMatch(earlier -> earlier.position().orElseThrow().sequence() > last);
     }
 
     private long skippedJustBefore() {
@@ -46,7 +65,7 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
     private boolean isRecorded(Position successor) throws SQLException {
         return sql.exists(
                 "SELECT id" + RECORDS + "origin_source = ? AND origin_sequence = ?",
-                parameters(successor.source(), successor.previousSequence().orElseThrow()));
+                parameters(source(successor), successor.previousSequence().orElseThrow()));
     }
 
     private boolean areRecorded(long lastCopies) throws SQLException {

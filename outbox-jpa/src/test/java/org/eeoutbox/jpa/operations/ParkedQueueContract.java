@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,10 @@ abstract class ParkedQueueContract extends ParkingContract {
         return parking.first(HELD, 100).stream()
                 .map(copy -> copy.headers().get("ce.sequence"))
                 .toList();
+    }
+
+    private boolean followsSkip(UUID id) {
+        return parking.followsSkip(claimed(id), "billing");
     }
 
     private OutboxEvent claimed(UUID id) {
@@ -121,7 +126,7 @@ abstract class ParkedQueueContract extends ParkingContract {
         }
 
         assertThat(List.of(ofAnotherSource, successor, afterAGap))
-                .map(id -> parking.followsSkip(claimed(id)))
+                .map(id -> followsSkip(id))
                 .containsExactly(false, true, false);
     }
 
@@ -129,7 +134,7 @@ abstract class ParkedQueueContract extends ParkingContract {
     void aDiscardDoesNotHideALaterGap() {
         operations.discard(parkSorted(SHOP, 2), WHY);
 
-        assertThat(parking.followsSkip(claimed(parkSorted(SHOP, 4)))).isFalse();
+        assertThat(followsSkip(parkSorted(SHOP, 4))).isFalse();
     }
 
     @Test
@@ -138,10 +143,10 @@ abstract class ParkedQueueContract extends ParkingContract {
         UUID fourth = parkSorted(SHOP, 4);
         UUID second = parkSorted(SHOP, 2);
         operations.discard(third, WHY);
-        assertThat(parking.followsSkip(claimed(fourth))).isFalse();
+        assertThat(followsSkip(fourth)).isFalse();
 
         operations.discard(second, WHY);
-        assertThat(parking.followsSkip(claimed(fourth))).isTrue();
+        assertThat(followsSkip(fourth)).isTrue();
     }
 
     @Test
@@ -151,7 +156,48 @@ abstract class ParkedQueueContract extends ParkingContract {
         UUID fourth = parkSorted(SHOP, 4);
         operations.discard(parkSorted(SHOP, 3), WHY);
 
-        assertThat(parking.followsSkip(claimed(fourth))).isFalse();
+        assertThat(followsSkip(fourth)).isFalse();
+    }
+
+    @Test
+    void anEventThatIsLateAlreadyDoesNotDisableADiscard() throws SQLException {
+        tables.update(
+                "INSERT INTO outbox_inbox_sequence (consumer, source, aggregatetype, aggregateid, last_sequence, seen_on)"
+                        + " VALUES ('billing', ?, '', ?, 4, CURRENT_DATE)",
+                SHOP,
+                ID);
+        UUID fifth = parkSorted(SHOP, 5);
+        UUID sixth = parkSorted(SHOP, 6);
+        parkSorted(SHOP, 2);
+        operations.discard(fifth, WHY);
+
+        assertThat(followsSkip(sixth)).isTrue();
+    }
+
+    /** As with {@code on-quarantine=skip}. */
+    @Test
+    void theRelaysOwnSkipExcusesTheNextCopyWhateverElseIsParked() {
+        parkSorted(SHOP, 3);
+        UUID fourth = parkSorted(SHOP, 4);
+        parkSorted(SHOP, 2);
+
+        settle(
+                BILLING,
+                events -> new Outcome(
+                        List.of(), List.of(new Failed(events.get(0), true, "kind", "error", Optional.empty(), false))));
+
+        assertThat(followsSkip(fourth)).isTrue();
+    }
+
+    @Test
+    void theRecordOfADiscardKeepsNoErasedId() throws SQLException {
+        String source = "/customers/" + ID;
+        operations.discard(parkSorted(source, 2), WHY);
+        assertThat(followsSkip(parkSorted(source, 3))).isTrue();
+
+        assertThat(eraser.erase(HELD, true, WHY).done()).isTrue();
+
+        assertThat(tables.everything()).noneMatch(row -> row.contains(ID));
     }
 
     /** The first of two discards is an earlier release's. */
@@ -161,7 +207,7 @@ abstract class ParkedQueueContract extends ParkingContract {
         tables.execute("UPDATE outbox_audit SET copy_sequence = NULL, origin_source = NULL, origin_sequence = NULL");
         operations.discard(parkSorted("/other", 1), WHY);
 
-        assertThat(parking.followsSkip(claimed(parkSorted(SHOP, 3)))).isTrue();
+        assertThat(followsSkip(parkSorted(SHOP, 3))).isTrue();
     }
 
     @Test
@@ -171,8 +217,8 @@ abstract class ParkedQueueContract extends ParkingContract {
             assertThat(operations.discard(parkSorted(SHOP, 2), WHY).done()).isTrue();
             UUID next = parkSorted(SHOP, 3);
 
-            assertThat(parking.followsSkip(claimed(next))).isTrue();
-            assertThat(parking.followsSkip(claimed(parkSorted(SHOP, 5)))).isFalse();
+            assertThat(followsSkip(next)).isTrue();
+            assertThat(followsSkip(parkSorted(SHOP, 5))).isFalse();
         } finally {
             new Schema(owner(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
         }

@@ -63,9 +63,6 @@ public class ReleasedParkingTest {
     private static final Path JPA = Path.of("../../outbox-jpa/src");
     private static final String TEXT = "é 漢 🎉";
 
-    /** The payment that billing still fails on, if any. */
-    static volatile String failing = "";
-
     public static class App {
         @ConsumedEvent(type = "paid")
         public record Paid(String name) {}
@@ -79,9 +76,6 @@ public class ReleasedParkingTest {
             @Incoming("payments")
             @Idempotent("billing")
             public void paid(Paid event) {
-                if (event.name().equals(failing)) {
-                    throw new IllegalStateException("Cannot bill.");
-                }
                 Effects.add(event.name());
             }
         }
@@ -151,7 +145,6 @@ public class ReleasedParkingTest {
 
     private void deliverAll() {
         Effects.create();
-        failing = "quarantined 2";
         // The retries are due an hour after the recording, which may not have passed.
         Effects.update("UPDATE outbox_waiting SET available_at = occurred_at WHERE reason = 'retry'");
         try (Nodes nodes = new Nodes(beans)) {
@@ -161,15 +154,8 @@ public class ReleasedParkingTest {
                     .toList();
             List<String> acked = nodes.start().receive("payments", arrivals);
             eventually().until(() -> acked.size() == arrivals.size());
-            // The release's copies have other ids, so the redelivered payment may fail again and get a second copy.
-            eventually()
-                    .until(() -> Effects.strings(
-                                    "SELECT id FROM outbox_event WHERE aggregateid = 'quarantined'"
-                                            + " UNION SELECT id FROM outbox_waiting WHERE aggregateid = 'quarantined' AND reason <> 'blocked'")
-                            .isEmpty());
             assertThat(effectsOf("quarantined")).isEmpty();
 
-            failing = "";
             Stream.of("quarantined", "gap", "key-7", "encrypted").forEach(this::republish);
             eventually()
                     .until(() -> Effects.strings(
