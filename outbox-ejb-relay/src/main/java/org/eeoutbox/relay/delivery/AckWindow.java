@@ -127,6 +127,7 @@ final class AckWindow {
         release(partition, nextResponse(partition, false));
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // Responses do not throw.
     private void release(Partition partition, @Nullable Response first) {
         for (Response next = first; next != null; next = nextResponse(partition, true)) {
             CompletableFuture<?> sent = next.send();

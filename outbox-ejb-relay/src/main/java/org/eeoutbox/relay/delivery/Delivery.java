@@ -151,7 +151,7 @@ final class Delivery {
         @Override
         public Result run(CallObserver watch) {
             List<Result> failures = new ArrayList<>();
-            for (String consumer : remaining) {
+            for (String consumer : List.copyOf(remaining)) {
                 Result result = serve(consumer, watch);
                 if (result instanceof Done) {
                     remaining.remove(consumer);

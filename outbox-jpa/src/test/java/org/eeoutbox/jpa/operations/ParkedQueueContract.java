@@ -37,7 +37,7 @@ abstract class ParkedQueueContract extends ParkingContract {
     /** As for a consumer that rejects gaps. */
     private UUID parkSorted(String source, long sequence) {
         UUID id = UUID.randomUUID();
-        parking.park(id, numbered(source, sequence), true, null).orElseThrow();
+        assertThat(parking.park(id, numbered(source, sequence), true, null)).isPresent();
         return id;
     }
 
