@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -38,6 +39,8 @@ final class Tables {
 
     private final DataSource source;
     private final Map<String, Event> events = new ConcurrentHashMap<>();
+
+    private final Map<UUID, Object> storedIds = new ConcurrentHashMap<>();
 
     /** Removes what an earlier run has left. */
     Tables(DataSource source) {
@@ -102,17 +105,23 @@ final class Tables {
                 requireNonNullElse(row.getString(6), ""));
     }
 
-    private static UUID id(ResultSet row) throws SQLException {
-        return UUID.fromString(row.getString(1));
+    /** MySQL has no type for UUIDs. */
+    private UUID id(ResultSet row) throws SQLException {
+        Object stored = row.getObject(1);
+        UUID id = stored instanceof byte[] bytes
+                ? new UUID(ByteBuffer.wrap(bytes).getLong(0), ByteBuffer.wrap(bytes).getLong(Long.BYTES))
+                : (UUID) stored;
+        storedIds.put(id, stored);
+        return id;
     }
 
     /** Lets the time pass for which the relay has postponed a row, since the database's clock cannot be sped up. */
     void makeDue(Row row) {
         update(
                 source,
-                "UPDATE outbox_waiting SET available_at = occurred_at WHERE error_kind = ? AND CONCAT(id, '') = ?",
+                "UPDATE outbox_waiting SET available_at = occurred_at WHERE error_kind = ? AND id = ?",
                 row.errorKind(),
-                row.id().toString());
+                requireNonNull(storedIds.get(row.id())));
     }
 
     private <T> List<T> query(String query, Mapper<T> mapper) {
