@@ -55,6 +55,7 @@ class KafkaParkingIT {
                 .start();
         // With one partition, every record is behind those that fail or hang.
         kafka.createTopic("orders", 1);
+        kafka.createTopic("refunds", 1);
         server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("payara"))
@@ -212,6 +213,25 @@ class KafkaParkingIT {
         awaitInvoices("dan", "0", "1");
         eventually()
                 .untilAsserted(() -> assertThat(admin.get("consumers").text()).contains("No call has outlasted"));
+    }
+
+    @Test
+    void aPoisonRecordThatIsRetriedInPlaceShowsInTheOverview() throws Exception {
+        var poison = new ProducerRecord<String, byte[]>("refunds", "{\"cents\":\"s3cret\"}".getBytes(UTF_8));
+        poison.headers().add("ce_id", "refund-7".getBytes(UTF_8));
+        send(poison);
+
+        eventually()
+                .untilAsserted(() -> assertThat(admin.get("api/overview").json().getJsonArray("stalledConsumers"))
+                        .anySatisfy(stall -> assertThat(stall.asJsonObject().getString("eventId", ""))
+                                .isEqualTo("refund-7")));
+        try (Browser browser = new Browser()) {
+            browser.logIn(console, "admin", Client.PASSWORD);
+            assertThat(browser.text("main"))
+                    .contains("The consumers of refunds are stalled", "refund-7", "on-failure=quarantine")
+                    .doesNotContain("No event is late", "s3cret");
+            browser.check("stalled-consumer");
+        }
     }
 
     private static void place(String customer, String cents) {

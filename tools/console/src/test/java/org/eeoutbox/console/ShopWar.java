@@ -8,6 +8,7 @@ import java.util.List;
 import org.eeoutbox.console.billing.Billing;
 import org.eeoutbox.console.billing.OrderPlaced;
 import org.eeoutbox.console.billing.Orders;
+import org.eeoutbox.console.billing.Refunds;
 import org.eeoutbox.console.shop.FormLogin;
 import org.eeoutbox.console.shop.Ledger;
 import org.eeoutbox.console.shop.Login;
@@ -49,6 +50,7 @@ final class ShopWar {
                 mp.messaging.outgoing.orders-out.connector=outbox-kafka
                 mp.messaging.outgoing.orders-out.topic=orders
                 mp.messaging.incoming.orders.connector=smallrye-kafka
+                mp.messaging.incoming.refunds.connector=outbox-kafka
                 outbox.consumer.orders.on-failure=quarantine
                 outbox.inbox.billing.order=reject
                 """.formatted(Client.PASSWORD, bootstrapServers))
@@ -60,7 +62,8 @@ final class ShopWar {
                           </persistence-unit>
                         </persistence>
                         """);
-        for (Class<?> type : List.of(Shop.class, Login.class, Orders.class, OrderPlaced.class, Billing.class)) {
+        for (Class<?> type :
+                List.of(Shop.class, Login.class, Orders.class, OrderPlaced.class, Billing.class, Refunds.class)) {
             war.withClass(type);
         }
         return war.path();
