@@ -7,7 +7,6 @@
     <feature>jndi-1.0</feature>
     <feature>jsonb-3.0</feature>
     <feature>mpConfig-3.1</feature>
-    <feature>mpReactiveMessaging-3.0</feature> <!-- only to consume from Kafka -->
     <feature>persistence-3.1</feature>
     <feature>restfulWS-3.1</feature>
     <feature>servlet-6.0</feature>

@@ -81,7 +81,7 @@
     </dependency>
   </dependencies>
 
-  <!-- The quickstart as it is after the step to Kafka on Payara. Many tests take their jars from this WAR. -->
+  <!-- The quickstart with outbox-starter-payara. Many tests take their jars from this WAR. -->
   <build>
     <finalName>shop</finalName>
     <resources>

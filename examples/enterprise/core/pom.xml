@@ -34,13 +34,6 @@
           <groupId>org.eeoutbox</groupId>
           <artifactId>outbox-kafka</artifactId>
           <version>${outbox.version}</version>
-          <exclusions>
-            <exclusion>
-              <!-- The starter brings its variant for EARs. -->
-              <groupId>org.eeoutbox</groupId>
-              <artifactId>outbox-ejb-relay</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
       </dependencies>
     </profile>

@@ -96,6 +96,7 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
         Set<TopicPartition> wanted = new HashSet<>(ids);
         wanted.addAll(pausedUntil.keySet());
         Set<TopicPartition> surplus = new HashSet<>(consumer.paused());
+        surplus.retainAll(partitions.ids()); // The client may still list a revoked one.
         if (!surplus.equals(wanted)) {
             surplus.removeAll(wanted);
             consumer.resume(surplus);

@@ -29,7 +29,9 @@ final class ReceiverState {
     }
 
     State current() {
-        String text = joined ? "consumes " + partitions.ids().size() + " partitions" : "joins its group";
+        int count = partitions.ids().size();
+        String text =
+                joined ? "consumes " + count + (count == 1 ? " partition" : " partitions") : "is joining its group";
         return Objects.requireNonNullElse(problem, new State(settings.channel(), Condition.WORKING, text));
     }
 

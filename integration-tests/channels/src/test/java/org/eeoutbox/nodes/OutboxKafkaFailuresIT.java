@@ -1,5 +1,6 @@
 package org.eeoutbox.nodes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.nodes.KafkaNodes.state;
 import static org.eeoutbox.nodes.TwoNodes.eventually;
@@ -15,6 +16,7 @@ import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
 import org.eeoutbox.lab.KafkaBroker;
@@ -77,6 +79,19 @@ class OutboxKafkaFailuresIT {
                 throw new IllegalArgumentException("Unknown format.");
             }
             return key;
+        }
+    }
+
+    /** Stands for a schema registry that is unavailable for the first records. */
+    public static class Steps implements Deserializer<Step> {
+        private int calls;
+
+        @Override
+        public Step deserialize(String topic, byte[] data) {
+            if (++calls <= 3) {
+                throw new IllegalStateException("The registry is unavailable.");
+            }
+            return new Step("decoded", Integer.parseInt(new String(data, UTF_8).replaceAll("\\D", "")));
         }
     }
 
@@ -185,6 +200,19 @@ class OutboxKafkaFailuresIT {
 
         eventually().until(() -> effects.size() == 1);
         assertThat(log).anyMatch(line -> line.startsWith("OUTBOX-523") && line.contains("Restart the application"));
+    }
+
+    @Test
+    void aFailingValueDeserializerIsRetriedInOrder() throws Exception {
+        kafka.set("value.deserializer", Steps.class.getName());
+        kafka.set("failure-strategy", "ignore");
+        kafka.settings.put("outbox.consumer.steps.concurrency", "4");
+        kafka.publish(0, "a", 1, 3);
+
+        kafka.start(effects::add);
+
+        eventually().until(() -> kafka.committed(0) == 3);
+        assertThat(effects).containsExactly(new Step("decoded", 1), new Step("decoded", 2), new Step("decoded", 3));
     }
 
     @Test

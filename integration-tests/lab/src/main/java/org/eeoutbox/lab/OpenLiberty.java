@@ -36,6 +36,12 @@ public final class OpenLiberty {
         return this;
     }
 
+    /** Adds the feature to the configuration that has been set. */
+    public OpenLiberty reactiveMessaging() throws IOException {
+        return serverXml(Files.readString(config.resolve("server.xml"))
+                .replace("</featureManager>", "<feature>mpReactiveMessaging-3.0</feature></featureManager>"));
+    }
+
     /** Copies a file to a name relative to {@code server.config.dir}. */
     public OpenLiberty file(String name, Path source) throws IOException {
         Files.copy(source, Directories.createParent(config.resolve(name)));

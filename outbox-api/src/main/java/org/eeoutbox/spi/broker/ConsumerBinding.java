@@ -27,6 +27,7 @@ public interface ConsumerBinding {
     record Settings(
             String name, String connector, Map<String, String> attributes, Function<String, Map<String, Object>> maps) {
 
+        private static final String LOOPBACK_CONNECTOR = "outbox.loopback.connector";
         private static final String CONCURRENCY = "outbox.concurrency";
         private static final String NACKS = "outbox.nacks";
         private static final String LIMITED_ATTEMPTS = "outbox.limited.attempts";
@@ -85,6 +86,27 @@ public interface ConsumerBinding {
          */
         public boolean hasLimitedAttempts() {
             return isOn(LIMITED_ATTEMPTS);
+        }
+
+        /**
+         * Describes an outgoing channel whose loopback channel has to use a certain connector.
+         *
+         * @param incomingConnector the application's choice, or the only connector that can serve it
+         * @return a copy with one more attribute, whose name begins with {@code outbox.}
+         */
+        public Settings withLoopbackConnector(String incomingConnector) {
+            Map<String, String> all = new HashMap<>(attributes);
+            all.put(LOOPBACK_CONNECTOR, incomingConnector);
+            return new Settings(name, connector, all, maps);
+        }
+
+        /**
+         * Reads the connector of an outgoing channel's loopback channel.
+         *
+         * @return empty if the binding chooses it
+         */
+        public Optional<String> loopbackConnector() {
+            return Optional.ofNullable(attributes.get(LOOPBACK_CONNECTOR));
         }
 
         /**

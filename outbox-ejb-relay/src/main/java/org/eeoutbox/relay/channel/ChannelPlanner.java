@@ -41,8 +41,11 @@ final class ChannelPlanner {
     ChannelPlanner(DeploymentFacts facts) {
         this.facts = facts;
         this.config = facts.config();
-        this.consumers =
-                new ConsumerPlanner(facts.consumers(), config, facts.messaging().directSources());
+        this.consumers = new ConsumerPlanner(
+                facts.consumers(),
+                config,
+                facts.messaging().directSources(),
+                facts.messaging().standalone());
         this.unfed = new UnfedChannels(facts.messaging(), config);
     }
 

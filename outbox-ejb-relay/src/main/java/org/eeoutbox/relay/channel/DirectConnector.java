@@ -51,7 +51,7 @@ final class DirectConnector {
         return open(
                 channel,
                 IncomingConnectorFactory.class,
-                "only publishes. Consume with a connector of the server, such as smallrye-kafka",
+                "cannot consume",
                 factory -> factory.getPublisherBuilder(attributes).buildRs(new SingleStageEngine()));
     }
 

@@ -12,16 +12,22 @@ import org.jspecify.annotations.NullMarked;
  * @param implemented whether it has an implementation
  * @param directConnectors the outbox's own connectors that the outbox opens itself
  * @param directSources those whose consumers are planned as without Reactive Messaging; they differ only in the test kit
+ * @param standalone whether the outbox cannot count on the connectors of an implementation
  */
 @NullMarked
-record MessagingSupport(boolean hasApi, boolean implemented, Set<String> directConnectors, Set<String> directSources) {
+record MessagingSupport(
+        boolean hasApi,
+        boolean implemented,
+        Set<String> directConnectors,
+        Set<String> directSources,
+        boolean standalone) {
 
     /** The test kit stands in for every connector. */
-    static final MessagingSupport KIT_WITH_MESSAGING = new MessagingSupport(true, true, Set.of(), Set.of());
+    static final MessagingSupport KIT_WITH_MESSAGING = new MessagingSupport(true, true, Set.of(), Set.of(), false);
 
     /** The same, for an application whose server may leave it to the outbox to call all consumers of its own connectors. */
     static final MessagingSupport KIT =
-            new MessagingSupport(true, true, Set.of(), Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq"));
+            new MessagingSupport(true, true, Set.of(), Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq"), false);
 
     /**
      * All own connectors are direct if there is no implementation, or if the modules of an EAR share the outbox: servers
@@ -33,7 +39,7 @@ record MessagingSupport(boolean hasApi, boolean implemented, Set<String> directC
         Set<String> direct = own.stream()
                 .filter(connector -> !implemented || shared || inOtherWars.contains(connector))
                 .collect(Collectors.toUnmodifiableSet());
-        return new MessagingSupport(hasApi, implemented, direct, direct);
+        return new MessagingSupport(hasApi, implemented, direct, direct, !implemented || shared);
     }
 
     boolean isDirect(String connector) {

@@ -42,7 +42,7 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
 
     /** Checks the connector that feeds a channel's typed consumers. */
     void requireIncoming(ChannelProperties source) {
-        requireConnector(source, "Only outbox-jms and outbox-rabbitmq consume without it.");
+        requireConnector(source, "To consume without it, use outbox-kafka, outbox-jms or outbox-rabbitmq.");
     }
 
     private void requireConnector(ChannelProperties channel, String alternative) {
@@ -98,7 +98,7 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
         return messaging.isDirect(connector.get())
                 ? "The outbox calls only methods that take an event's class, String, byte[] or a Message of one, return"
                         + " void or a CompletionStage, and are not @Outgoing."
-                : "Only outbox-jms and outbox-rabbitmq consume without it.";
+                : "To consume without it, use outbox-kafka, outbox-jms or outbox-rabbitmq.";
     }
 
     private void requireFed(String channel, String user, String advice) {

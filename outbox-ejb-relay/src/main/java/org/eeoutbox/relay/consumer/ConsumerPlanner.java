@@ -34,11 +34,11 @@ public final class ConsumerPlanner {
     private final Config config;
     private final IncomingReader reader;
 
-    /** The direct connectors are those that the outbox opens itself, without Reactive Messaging. */
-    public ConsumerPlanner(ConsumerFacts facts, Config config, Set<String> directConnectors) {
+    /** The direct connectors are those that the outbox opens itself, without Reactive Messaging. A standalone outbox prefers them. */
+    public ConsumerPlanner(ConsumerFacts facts, Config config, Set<String> directConnectors, boolean standalone) {
         this.facts = facts;
         this.config = config;
-        this.reader = IncomingReader.load(facts, config, directConnectors);
+        this.reader = IncomingReader.load(facts, config, directConnectors, standalone);
     }
 
     /**

@@ -25,12 +25,14 @@ import org.eeoutbox.spi.broker.RecordDeserializer;
  * Works out the attributes of an incoming channel from the configuration and the connector's binding. Immutable.
  *
  * @param directConnectors those that the outbox opens itself
+ * @param standalone whether a loopback channel uses the direct connector that publishes, rather than the server's
  * @param maps finds a configuration map by its identifier
  */
 record IncomingReader(
         ConsumerFacts facts,
         Config config,
         Set<String> directConnectors,
+        boolean standalone,
         List<ConsumerBinding> bindings,
         PayloadFormats formats,
         Function<String, Map<String, Object>> maps) {
@@ -38,17 +40,23 @@ record IncomingReader(
     private static final String FAILURE_STRATEGY = "failure-strategy";
 
     /** With the application's bindings and formats, and no configuration maps. */
-    static IncomingReader load(ConsumerFacts facts, Config config, Set<String> directConnectors) {
+    static IncomingReader load(ConsumerFacts facts, Config config, Set<String> directConnectors, boolean standalone) {
         ClassLoader loader = ApplicationLoader.of(IncomingReader.class);
         List<ConsumerBinding> bindings = ServiceLoader.load(ConsumerBinding.class, loader).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
         return new IncomingReader(
-                facts, config, directConnectors, bindings, PayloadFormats.load(loader), identifier -> Map.of());
+                facts,
+                config,
+                directConnectors,
+                standalone,
+                bindings,
+                PayloadFormats.load(loader),
+                identifier -> Map.of());
     }
 
     IncomingReader with(Function<String, Map<String, Object>> readable) {
-        return new IncomingReader(facts, config, directConnectors, bindings, formats, readable);
+        return new IncomingReader(facts, config, directConnectors, standalone, bindings, formats, readable);
     }
 
     /** The incoming channel {@code name}, for the consumers that have these settings. */
@@ -95,8 +103,15 @@ record IncomingReader(
     /** The incoming channel as the application has configured it, or as it follows from the outgoing one. */
     private ChannelProperties given(String channel, String name) {
         ChannelProperties outgoing = outgoing(channel);
+        Optional<String> connector = incoming(name)
+                .value(CONNECTOR)
+                .or(() -> outgoing.value(CONNECTOR).filter(each -> standalone && isDirect(outgoing)));
         Map<String, String> inherited = binding(outgoing)
-                .flatMap(each -> each.loopback(settings(channel, outgoing)))
+                .flatMap(each -> {
+                    Settings published = settings(channel, outgoing);
+                    return each.loopback(
+                            connector.map(published::withLoopbackConnector).orElse(published));
+                })
                 .orElse(Map.of());
         return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of(), inherited);
     }
@@ -108,9 +123,12 @@ record IncomingReader(
                 .orElse(Map.of());
     }
 
-    /** Other channels keep their deserializer inside the connector. */
+    /** Other channels of the servers' connectors keep their deserializer inside the connector. */
     Optional<RecordDeserializer.Setup> deserializer(String channel, String name, ChannelProperties given) {
-        boolean applies = PayloadFormats.kafkaSerializer(channel, config).isPresent()
+        boolean applies = given.value(CONNECTOR)
+                        .filter(each -> each.startsWith("outbox-"))
+                        .isPresent()
+                || PayloadFormats.kafkaSerializer(channel, config).isPresent()
                 || facts.methodsOf(channel).stream()
                         .anyMatch(each -> each.unsupported().isEmpty()
                                 && formats.ofGenerated(ConsumerMethod.raw(each.payloadType()))

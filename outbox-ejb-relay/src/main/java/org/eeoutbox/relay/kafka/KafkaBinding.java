@@ -97,7 +97,7 @@ public final class KafkaBinding implements BrokerBinding {
         return topics;
     }
 
-    /** A connector of this project only publishes, and brings a binding that builds on this one. */
+    /** A connector of this project brings a binding that builds on this one. */
     static boolean isOwn(String connector) {
         return connector.startsWith("outbox-");
     }

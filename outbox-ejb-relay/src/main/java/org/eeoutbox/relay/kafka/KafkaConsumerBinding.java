@@ -100,7 +100,9 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
     public Optional<Map<String, String>> loopback(Settings outgoing) {
         Map<String, String> incoming = new HashMap<>(outgoing.attributes());
         incoming.keySet().removeIf(CONNECTION.asMatchPredicate().negate());
-        String connector = incomingConnector(outgoing.connector());
+        String connector = outgoing.loopbackConnector()
+                .filter(KafkaBinding::isOwn)
+                .orElseGet(() -> incomingConnector(outgoing.connector()));
         incoming.put("connector", connector);
         incoming.putIfAbsent("topic", outgoing.name());
         // Apicurio and Confluent both name their pairs like this.
@@ -128,7 +130,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
         return Optional.of(incoming);
     }
 
-    /** For a connector that only publishes, the server's receives. */
+    /** Where the application has the server's connector, that has always read what outbox-kafka publishes. */
     private static String incomingConnector(String outgoing) {
         if (!KafkaBinding.isOwn(outgoing)) {
             return outgoing;

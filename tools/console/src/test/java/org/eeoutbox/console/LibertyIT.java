@@ -28,6 +28,7 @@ class LibertyIT extends ServerContract {
         return OpenLiberty.in(directory)
                 .serverXml(Files.readString(ShopWar.EXAMPLE.resolve("server.xml"))
                         .replace("</server>", security + "</server>"))
+                .reactiveMessaging()
                 .file("h2.jar", Classpath.jar("org.h2.Driver"))
                 .deploy(ShopWar.unsecured(directory));
     }

@@ -90,8 +90,9 @@ class ChannelPlanTest {
             outbox   | liberty-kafka   | war ear wars      | EMITTER | stream  stream stream stream  stream    stream       !type
             outbox   | liberty-kafka   | bare              |         | !rm     !rm    !rm    !rm     !rm       !rm          !type
             outbox   | outbox-kafka    | war               | EMITTER | stream  stream stream stream  stream    stream       !type
-            outbox   | outbox-kafka    | ear wars          | DIRECT  | stream  stream stream stream  stream    stream       !type
-            outbox   | outbox-kafka    | bare              |         | !rm     !rm    !rm    !rm     !rm       !rm          !type
+            outbox   | outbox-kafka    | wars              | DIRECT  | stream  stream stream stream  stream    stream       !type
+            outbox   | outbox-kafka    | bare ear          | DIRECT  | direct  direct direct direct  direct    direct       !type
+            both     | outbox-kafka    | bare ear wars     | DIRECT  | direct  direct direct direct  direct    direct       !type
             outbox   | outbox-rabbitmq | war               | EMITTER | stream  stream stream stream  stream    stream       !type
             outbox   | outbox-rabbitmq | bare ear wars     | DIRECT  | direct  direct direct direct  direct    direct       !type
             outbox   | outbox-jms      | war bare ear wars |         | !loop   !loop  !loop  !loop   !loop     !loop        !type
@@ -105,6 +106,9 @@ class ChannelPlanTest {
             incoming | liberty-kafka   | war ear wars      |         | stream  stream rm     rm      stream    rm           rm
             incoming | liberty-kafka   | bare              |         | !rm     !rm    !rm    !rm     !rm       !rm          !rm
             decoded  | smallrye-kafka  | war ear wars      |         | stream  rm     rm     rm      stream    rm           rm
+            incoming | outbox-kafka    | war               |         | stream  stream rm     rm      stream    rm           rm
+            incoming | outbox-kafka    | ear wars          |         | direct  direct direct direct  direct    direct       !ear
+            incoming | outbox-kafka    | bare              |         | direct  direct direct direct  direct    direct       !rm
             incoming | smallrye-amqp   | war ear wars      |         | stream  rm     rm     rm      stream    rm           rm
             incoming | smallrye-amqp   | bare              |         | !rm     !rm    !rm    !rm     !rm       !rm          !rm
             incoming | outbox-jms      | war               |         | stream  stream rm     rm      stream    rm           rm
@@ -133,6 +137,15 @@ class ChannelPlanTest {
                     .as("the relay in %s", packaging)
                     .isEqualTo(relay);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"war, smallrye-kafka", "wars, smallrye-kafka", "bare, outbox-kafka", "ear, outbox-kafka"})
+    void aWarWithReactiveMessagingKeepsReadingItsOwnTopicThroughTheServersConnector(
+            String packaging, String connector) {
+        DeploymentPlan plan = new ChannelPlanner(facts("event", packaging, settings("outbox", "outbox-kafka"))).plan();
+
+        assertThat(incoming(plan).value("connector")).contains(connector);
     }
 
     @Test

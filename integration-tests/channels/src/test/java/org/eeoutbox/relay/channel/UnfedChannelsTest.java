@@ -65,7 +65,7 @@ class UnfedChannelsTest {
             Plain     | incoming.in.connector=smallrye-kafka  | needs Reactive Messaging       | outbox-starter-payara
             Plain     | incoming.in.connector=outbox-absent   | is not in the application      | org.eeoutbox:outbox-absent
             Typed     | incoming.in.connector=smallrye-amqp   | 'smallrye-amqp', which needs   | mpReactiveMessaging-3.0
-            Typed     | incoming.in.connector=outbox-kafka    | only publishes                 | smallrye-kafka
+            Typed     | incoming.in.connector=smallrye-kafka  | needs Reactive Messaging       | use outbox-kafka
             Mapper    | incoming.in.connector=outbox-rabbitmq | $Mapper.map                    | are not @Outgoing
             Generator |                                       | 'out' of @Outgoing at          | Fire an @Outboxed event
             Sender    |                                       | 'out' of @Channel at           | Fire an @Outboxed event
@@ -95,9 +95,12 @@ class UnfedChannelsTest {
     }
 
     @Test
-    void aConsumerOfEventsThatGoToKafka() {
+    void aConsumerOfEventsThatGoToKafkaWithAnotherConnector() {
         assertThatThrownBy(() -> start(
-                        List.of(Typed.class), "outbox.channels=in", "mp.messaging.outgoing.in.connector=outbox-kafka"))
+                        List.of(Typed.class),
+                        "outbox.channels=in",
+                        "mp.messaging.outgoing.in.connector=outbox-kafka",
+                        "mp.messaging.incoming.in-loopback.connector=smallrye-kafka"))
                 .hasStackTraceContaining("'mp.messaging.incoming.in-loopback.*' has the connector 'smallrye-kafka'")
                 .hasStackTraceContaining("outbox-starter-payara");
     }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The logins of docs/brokers/kafka-security.md, for publishing and consuming. */
@@ -48,14 +49,21 @@ class SecuredKafkaIT {
 
     /** The consumer is a second WAR, and the redeployed publisher has a third copy of kafka-clients. */
     @ParameterizedTest
-    @ValueSource(strings = {"SCRAM", "Mutual TLS", "OAuth"})
-    void twoWarsAndARedeploymentOnPayara(String login) throws Exception {
-        String name = name("payara", login);
+    @CsvSource({
+        "SCRAM, outbox",
+        "Mutual TLS, outbox",
+        "OAuth, outbox",
+        "SCRAM, smallrye",
+        "Mutual TLS, smallrye",
+        "OAuth, smallrye"
+    })
+    void twoWarsAndARedeploymentOnPayara(String login, String consumer) throws Exception {
+        String name = name("payara_" + consumer, login);
         Path home = directory.resolve(name);
         Shop shop = Shop.create(postgres, name);
         kafka.createWithAcls(name);
         String outgoing = kafka.settings(login, name);
-        String incoming = outgoing.replace(".outgoing.", ".incoming.").replace("outbox-kafka", "smallrye-kafka");
+        String incoming = outgoing.replace(".outgoing.", ".incoming.").replace("outbox-kafka", consumer + "-kafka");
         PayaraMicroBuilder builder =
                 ShopWar.payara(home).systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(builder::environment);
@@ -98,6 +106,7 @@ class SecuredKafkaIT {
         Shop shop = Shop.create(postgres, name);
         OpenLiberty liberty = OpenLiberty.in(Files.createDirectories(directory.resolve(name)))
                 .serverXml(serverXml(shop))
+                .reactiveMessaging()
                 .file("postgresql.jar", postgres.product().driverJar())
                 .systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(liberty::systemProperty);

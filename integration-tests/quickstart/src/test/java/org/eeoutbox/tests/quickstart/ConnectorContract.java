@@ -63,6 +63,7 @@ abstract class ConnectorContract {
     void onOpenLiberty() throws Exception {
         try (ServerProcess server = OpenLiberty.in(directory)
                 .serverXml(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml")))
+                .reactiveMessaging()
                 .file("h2.jar", Classpath.jar("org.h2.Driver"))
                 .deploy(warWithoutSmallRye())
                 .start()) {

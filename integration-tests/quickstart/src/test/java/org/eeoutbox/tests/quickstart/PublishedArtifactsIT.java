@@ -124,17 +124,26 @@ class PublishedArtifactsIT {
         assertDeliversLocallyThenToKafka(Server.LIBERTY, Server.LIBERTY_WITH_MESSAGING, "outbox-starter");
     }
 
-    private static void assertDeliversLocallyThenToKafka(Server plain, Server forKafka, String kafkaStarter)
+    private static void assertDeliversLocallyThenToKafka(Server plain, Server withMessaging, String messagingStarter)
             throws Exception {
         Path local = build(installed, pom -> pom);
         assertThat(Files.size(local)).isLessThanOrEqualTo(2_000_000);
         plain.run(local, local.getParent(), ShopClient::assertDelivers);
 
-        Path war = build(installed, pom -> pom.replace(STARTER, kafkaStarter));
+        String dependencies = GettingStarted.blocks(GettingStarted.page(), "xml").stream()
+                .filter(block -> block.contains("outbox-kafka"))
+                .findFirst()
+                .orElseThrow();
+        assertDeliversThroughKafka(
+                plain, build(installed, pom -> pom.replace("</dependencies>", dependencies + "</dependencies>")));
+        assertDeliversThroughKafka(withMessaging, build(installed, pom -> pom.replace(STARTER, messagingStarter)));
+    }
+
+    private static void assertDeliversThroughKafka(Server server, Path war) throws Exception {
         try (KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 1);
             String config = GettingStarted.kafkaConfig(kafka.bootstrapServers());
-            forKafka.run(
+            server.run(
                     new War(war).withResource(GettingStarted.CONFIG, config).path(),
                     war.getParent(),
                     ShopClient::assertDelivers);

@@ -58,8 +58,9 @@ enum Server {
                         .runScript(GettingStarted.QUICKSTART.resolve("wildfly.cli"))
                         .deploy(archive)
                         .start();
-            case LIBERTY -> liberty(serverXml.replaceAll("<feature>mpReactiveMessaging.*", ""), archive, directory);
-            case LIBERTY_WITH_MESSAGING -> liberty(serverXml, archive, directory);
+            case LIBERTY -> liberty(serverXml, archive, directory).start();
+            case LIBERTY_WITH_MESSAGING ->
+                liberty(serverXml, archive, directory).reactiveMessaging().start();
             case PAYARA_MICRO -> throw new IllegalStateException("Payara Micro is not a ServerProcess.");
         };
     }
@@ -82,11 +83,10 @@ enum Server {
                 .start();
     }
 
-    private static ServerProcess liberty(String serverXml, Path archive, Path directory) throws IOException {
+    private static OpenLiberty liberty(String serverXml, Path archive, Path directory) throws IOException {
         return OpenLiberty.in(directory)
                 .serverXml(serverXml)
                 .file("h2.jar", Classpath.jar("org.h2.Driver"))
-                .deploy(archive)
-                .start();
+                .deploy(archive);
     }
 }

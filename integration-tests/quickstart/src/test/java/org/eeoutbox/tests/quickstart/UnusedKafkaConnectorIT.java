@@ -53,7 +53,7 @@ class UnusedKafkaConnectorIT {
     void onOpenLibertyWithoutReactiveMessaging() throws Exception {
         String serverXml = Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
         try (ServerProcess server = OpenLiberty.in(directory)
-                .serverXml(serverXml.replaceAll("<feature>mpReactiveMessaging.*", ""))
+                .serverXml(serverXml)
                 .file("h2.jar", Classpath.jar("org.h2.Driver"))
                 .deploy(shopThatOnlyStores())
                 .start()) {

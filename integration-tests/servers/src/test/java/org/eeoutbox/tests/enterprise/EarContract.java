@@ -86,15 +86,30 @@ abstract class EarContract extends EarFixture {
     }
 
     @Test
-    void eventsReachKafka() throws Exception {
+    void eventsTravelThroughKafkaAndAnUndeploymentRepeatsNone() throws Exception {
+        sql("CREATE TABLE worklog (item text)");
         try (OrdersTopic topic = new OrdersTopic()) {
-            deploy(NAME, example.withKafka(topic.settings() + "mp.messaging.incoming.orders-loopback.enabled=false"));
+            Archive ear = example.withKafka(topic.settings() + topic.workSettings());
+            deploy(NAME, ear.module(Enterprise.CORE, core -> core.withClass("", Worklog.class)));
 
-            fireFromEveryModule("kafka");
-
+            assertEachChangeIsJournaledOnce("kafka");
             assertThat(topic.awaitChanges(CHANGES)).containsExactlyInAnyOrder(CHANGES);
-            awaitSettled();
+            for (URI health : server.health().stream().toList()) {
+                assertThat(get(health)).contains("incoming orders-loopback", "consumes 1 partition");
+            }
+            for (URI metrics : server.metrics().stream().toList()) {
+                await().atMost(EarServer.TIMEOUT)
+                        .untilAsserted(() -> assertThat(get(metrics))
+                                .containsPattern("outbox_consumer_partition_lag\\{[^}]*topic=\"orders\"[^}]*} 0"));
+            }
+
+            topic.sendWork("slow", 30);
+            topic.sendWork("fast", 20);
+            awaitRows("SELECT item FROM worklog WHERE item LIKE 'fast%'", 20);
             undeploy();
+
+            assertThat(sql("SELECT item FROM worklog")).hasSize(50).doesNotHaveDuplicates();
+            assertThat(topic.committedWork()).isEqualTo(50);
         }
     }
 
