@@ -3,7 +3,6 @@ package org.eeoutbox.tests.consumer;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -24,6 +22,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The outbox's corrections reach the server's own Kafka connector. Each channel's name is also its topic and its group. */
 @NullMarked
@@ -76,10 +75,8 @@ class ServerKafkaIT {
 
     /** The server begins each partition's first event, and then loses some partitions to another member. */
     @Test
+    @EnabledIf("hasSmallRye")
     void aFormerOwnerFinishesOnlyItsRunningCalls() throws Exception {
-        assumeTrue(ConfigProvider.getConfig()
-                .getValue(INCOMING + "rebalanced.connector", String.class)
-                .equals("smallrye-kafka"));
         List<TopicPartition> partitions;
         try (var producer = producer(Map.of())) {
             partitions = producer.partitionsFor("rebalanced").stream()
@@ -115,6 +112,12 @@ class ServerKafkaIT {
         } finally {
             readings.release();
         }
+    }
+
+    /** The client decides. JUnit asks again inside the server, where the class Server is absent. */
+    static boolean hasSmallRye() {
+        return ServerKafkaIT.class.getResource("/org/eeoutbox/tests/Server.class") == null
+                || "smallrye-kafka".equals(Server.current().kafkaChannel().get("connector"));
     }
 
     private static ProducerRecord<String, String> record(String topic, int partition, int number) {
