@@ -15,9 +15,12 @@ import org.eeoutbox.internal.consumer.EventOrder;
 /** Derives a copy's id from what was received, so that a redelivery is parked once and different messages never merge. */
 final class CopyId {
 
-    /** These differ between the deliveries of one message. */
-    private static final Set<String> OF_A_DELIVERY = Set.of(
-            "JMSXDeliveryCount", "x-delivery-count", ParkedCopy.METHOD, ParkedCopy.TAKEN_BY, ParkedCopy.UNKNOWN_TO);
+    /**
+     * These differ between the deliveries of one message. {@link ParkedCopy#UNKNOWN_TO} may too, but only a copy with that
+     * header reaches a consumer that is added later, so no other copy can stand in for it.
+     */
+    private static final Set<String> OF_A_DELIVERY =
+            Set.of("JMSXDeliveryCount", "x-delivery-count", ParkedCopy.METHOD, ParkedCopy.TAKEN_BY);
 
     /** These differ when a producer sends an event again. */
     private static final Set<String> OF_A_SEND = Set.of(

@@ -45,6 +45,8 @@ class CopyIdTest {
     @CsvSource({
         "JMSXDeliveryCount, false, true",
         "outbox.method, false, true",
+        "outbox.taken-by, false, true",
+        "outbox.unknown-to, true, false",
         "outbox.offset, true, true",
         "outbox.offset, false, false",
         "JMSMessageID, true, true",
