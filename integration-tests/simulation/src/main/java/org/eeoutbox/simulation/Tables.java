@@ -109,7 +109,9 @@ final class Tables {
     private UUID id(ResultSet row) throws SQLException {
         Object stored = row.getObject(1);
         UUID id = stored instanceof byte[] bytes
-                ? new UUID(ByteBuffer.wrap(bytes).getLong(0), ByteBuffer.wrap(bytes).getLong(Long.BYTES))
+                ? new UUID(
+                        ByteBuffer.wrap(bytes).getLong(0),
+                        ByteBuffer.wrap(bytes).getLong(Long.BYTES))
                 : (UUID) stored;
         storedIds.put(id, stored);
         return id;

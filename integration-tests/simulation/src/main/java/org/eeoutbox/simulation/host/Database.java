@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation.host;
 
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionPoolConfiguration.ConnectionValidator;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import jakarta.persistence.EntityManager;
@@ -24,6 +25,12 @@ public final class Database implements AutoCloseable {
         pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                 .connectionPoolConfiguration(settings -> settings.maxSize(60)
                         .acquisitionTimeout(Duration.ofSeconds(60))
+                        // MySQL closes a connection on which an outage has kept the relay from resetting its idle
+                        // timeout.
+                        .connectionValidator(ConnectionValidator.defaultValidator())
+                        .idleValidationTimeout(Duration.ofSeconds(1))
+                        .exceptionSorter(
+                                failure -> String.valueOf(failure.getSQLState()).startsWith("08"))
                         .transactionIntegration(new NarayanaTransactionIntegration(Jta.MANAGER, Jta.REGISTRY))
                         .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url))));
         source = Link.guard(url.startsWith("jdbc:h2:") ? new H2Statements().cache(pool) : pool);
