@@ -231,9 +231,10 @@ inline process(m, isCopy)
 #define NUMBERED(i, j) (!foreign && STREAM(record[i]) == STREAM(record[j]))
 #define LOWER(i, j) (EVENT(record[i]) < EVENT(record[j]))
 #define PRECEDES(i, j) (NUMBERED(i, j) && (mutant == OFFSET_FIRST -> OFFSET(i) < OFFSET(j) : LOWER(i, j)))
-#define STAMPED_AFTER(i, j) (offsets && mutant != LATE_PASSES -> (i) > (j) : LOWER(j, i))
-#define ARRIVED_BEFORE(i, j) ((NUMBERED(i, j) -> LOWER(i, j) : offsets) && \
-	(!offsets || mutant == LATE_PASSES || OFFSET(i) < OFFSET(j)) && (mutant == NO_STAMP || !STAMPED_AFTER(i, j)))
+#define LOWER_OFFSET(i, j) (offsets && OFFSET(i) < OFFSET(j))
+#define STAMPED_AFTER(i, j) (mutant != NO_STAMP && (i) > (j))
+#define ARRIVED_BEFORE(i, j) (NUMBERED(i, j) -> LOWER(i, j) && (LOWER_OFFSET(i, j) || !offsets || mutant == LATE_PASSES) : \
+	LOWER_OFFSET(i, j) && !STAMPED_AFTER(i, j))
 
 /* ParkedQueue.hasLater: sets p to whether the inbox orders the record's event, and it precedes its stream's last copy. */
 inline findLater(index)
@@ -468,9 +469,15 @@ end:
 
 #define DUE(c) (queue[0] == c || place[c] == OUTSIDE || place[c] == REPLAYED)
 
-/* SkippedCopies.excusePredecessor */
-#define EARLIER(c, d) ((place[d] == QUEUED || place[d] == OUTSIDE) && NUMBERED(d - 1, c - 1) && LOWER(d - 1, c - 1))
-#define HAS_EARLIER(c) (EARLIER(c, 1) || EARLIER(c, 2) || EARLIER(c, 3) || EARLIER(c, 4) || EARLIER(c, 5))
+/* SkippedCopies.excusePredecessor. It looks at the stream's first copy in the queue, and at those outside. */
+#define IN_STREAM(c, k) (k < queued && STREAM(MESSAGE(queue[k])) == STREAM(MESSAGE(c)))
+#define FIRST(c) (IN_STREAM(c, 0) -> 0 : (IN_STREAM(c, 1) -> 1 : (IN_STREAM(c, 2) -> 2 : (IN_STREAM(c, 3) -> 3 : 4))))
+#define EARLIER(c, d) (PRECEDES(d - 1, c - 1) && (last[STREAM(MESSAGE(c))] == NONE || \
+	EVENT(MESSAGE(d)) > last[STREAM(MESSAGE(c))]))
+#define EARLIER_AT(c, k) (k < queued && k == FIRST(c) && EARLIER(c, queue[k]))
+#define EARLIER_OUTSIDE(c, d) (place[d] == OUTSIDE && EARLIER(c, d))
+#define HAS_EARLIER(c) (EARLIER_AT(c, 0) || EARLIER_AT(c, 1) || EARLIER_AT(c, 2) || EARLIER_AT(c, 3) || \
+	EARLIER_OUTSIDE(c, 1) || EARLIER_OUTSIDE(c, 2) || EARLIER_OUTSIDE(c, 3) || EARLIER_OUTSIDE(c, 4) || EARLIER_OUTSIDE(c, 5))
 #define FOLLOWS_SKIP(c) (mutant == SKIP_INFERRED -> afterSkip && queue[0] == c : \
 	(recorded & BIT(EVENT(MESSAGE(c)) - 1) & UP_TO(MESSAGE(c))) && (mutant == EARLIER_IGNORED || !HAS_EARLIER(c)) && \
 	(mutant != GAP_STAYS || last[STREAM(MESSAGE(c))] + 2 >= EVENT(MESSAGE(c))))
