@@ -16,7 +16,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -63,12 +62,11 @@ class LocalDestinationTest {
     }
 
     /** Null for an ack. */
-    private Throwable outcome(Attempt attempt) throws Exception {
-        return destination(attempt)
-                .send(event)
-                .handle((acked, failure) -> failure == null ? null : failure.getCause())
-                .toCompletableFuture()
-                .get(1, TimeUnit.MINUTES);
+    private Throwable outcome(Attempt attempt) {
+        CompletableFuture<Void> sent = destination(attempt).send(event).toCompletableFuture();
+        await().pollInterval(Duration.ofMillis(1)).until(sent::isDone);
+        return sent.handle((acked, failure) -> failure == null ? null : failure.getCause())
+                .join();
     }
 
     private static Attempt failing(Throwable cause) {
@@ -81,7 +79,7 @@ class LocalDestinationTest {
     }
 
     @Test
-    void anAttemptThatWaitsIsRunAgainAndThenAcked() throws Exception {
+    void anAttemptThatWaitsIsRunAgainAndThenAcked() {
         scheduler.start();
         AtomicInteger runs = new AtomicInteger();
 
@@ -91,7 +89,7 @@ class LocalDestinationTest {
     }
 
     @Test
-    void aNackNamesWhatHasFailed() throws Exception {
+    void aNackNamesWhatHasFailed() {
         scheduler.start();
         IOException cause = new IOException();
         IllegalArgumentException unreadable = new IllegalArgumentException();
@@ -110,7 +108,7 @@ class LocalDestinationTest {
     }
 
     @Test
-    void aConsumersExceptionCannotPassForOneOfTheEngine() throws Exception {
+    void aConsumersExceptionCannotPassForOneOfTheEngine() {
         scheduler.start();
         for (Exception cause : List.of(new TimeoutException(), new SendAbortedException())) {
             assertThat(outcome(failing(cause)).getCause())
@@ -121,7 +119,7 @@ class LocalDestinationTest {
     }
 
     @Test
-    void anAbandonedDeliveryCostsNoAttempt() throws Exception {
+    void anAbandonedDeliveryCostsNoAttempt() {
         scheduler.start();
 
         assertThat(outcome(watch -> {

@@ -1,0 +1,211 @@
+package org.eeoutbox.relay.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.Dispatcher.Failure;
+import org.eeoutbox.relay.engine.RelayConfig;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.reactivestreams.Subscription;
+
+/** What a broker's channel does and reports when its connector, its reader or a consumer fails. */
+class SubscriberFailuresTest {
+
+    private static final Envelope EVENT = new Envelope(EventMetadata.of(Map.of("id", "7"), Map.of()), null);
+
+    private final List<String> steps = new CopyOnWriteArrayList<>();
+    private final TestLog log = new TestLog();
+    private final CallScheduler scheduler =
+            new CallScheduler(settings(OnFailure.RETRY, Duration.ofHours(1)), 1, Thread::new, System::nanoTime);
+    private Function<Object, Envelope> reader = message -> EVENT;
+    private CompletionStage<Void> response = CompletableFuture.completedStage(null);
+
+    private static ConsumerSettings settings(OnFailure action, Duration slowAfter) {
+        return new ConsumerSettings(
+                "orders", UnknownTypes.AUTO, action, OptionalInt.empty(), slowAfter, 0, Optional.empty());
+    }
+
+    /** Allows two attempts, and counts each retry as a stall. */
+    private ChannelSubscriber subscriber(OnFailure action, Attempt attempt) {
+        scheduler.start();
+        return new ChannelSubscriber(
+                settings(action, Duration.ZERO),
+                new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)),
+                scheduler,
+                new ChannelSubscriber.Consumers(reader, event -> attempt, () -> steps.add("failing")),
+                message -> null);
+    }
+
+    private ChannelSubscriber deliver(OnFailure action, Attempt attempt) {
+        ChannelSubscriber subscriber = subscriber(action, attempt);
+        subscriber.onNext(Message.of("payload", () -> respond("ack"), cause -> respond("nack")));
+        return subscriber;
+    }
+
+    private CompletionStage<Void> respond(String step) {
+        steps.add(step);
+        return response;
+    }
+
+    /** Fails so many times, and then succeeds. */
+    private Attempt failing(int times, Throwable cause) {
+        AtomicInteger runs = new AtomicInteger();
+        return new Attempt() {
+            @Override
+            public Result run(CallObserver observer) {
+                return runs.incrementAndGet() > times ? new Done() : new Failed(new Failure("billing", cause));
+            }
+
+            @Override
+            public void skip() {
+                steps.add("skip after " + runs);
+            }
+        };
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(1)).until(condition);
+    }
+
+    private String awaitLog(String id) {
+        until(() -> !log.lines(id).isEmpty());
+        return log.lines(id).get(0);
+    }
+
+    private void assertHasEnded(ChannelSubscriber subscriber) {
+        assertThat(awaitLog("OUTBOX-325")).contains("has stopped delivering");
+        assertThat(steps).contains("failing");
+        assertThat(subscriber.stalls().find(List.of()).orElseThrow().reason()).contains("has stopped");
+    }
+
+    @AfterEach
+    void stop() {
+        scheduler.stop();
+        scheduler.join(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+        log.close();
+    }
+
+    @Test
+    void aStreamThatRefusesTheSubscriptionIsReported() {
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, failing(0, new IOException()));
+
+        subscriber.subscribeTo(each -> {
+            throw new IllegalStateException();
+        });
+
+        assertHasEnded(subscriber);
+    }
+
+    @Test
+    void aStreamThatCompletesIsReported() {
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, failing(0, new IOException()));
+
+        subscriber.subscribeTo(each -> each.onComplete());
+
+        assertHasEnded(subscriber);
+    }
+
+    @Test
+    void aRequestThatThrowsIsReported() {
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, failing(0, new IOException()));
+
+        subscriber.onSubscribe(new Subscription() {
+            @Override
+            public void request(long count) {
+                throw new IllegalStateException();
+            }
+
+            @Override
+            public void cancel() {}
+        });
+
+        assertHasEnded(subscriber);
+    }
+
+    @Test
+    void anAckThatFailsIsLogged() {
+        response = CompletableFuture.failedStage(new IOException());
+
+        deliver(OnFailure.RETRY, failing(0, new IOException()));
+
+        assertThat(awaitLog("OUTBOX-325")).contains("failed to ack or nack");
+    }
+
+    @Test
+    void anUnreadableMessageUsesUpItsAttempts() {
+        reader = message -> {
+            throw new IllegalArgumentException();
+        };
+
+        deliver(OnFailure.SKIP, failing(0, new IOException()));
+
+        until(() -> steps.contains("ack"));
+        assertThat(steps).containsExactly("failing", "failing", "ack");
+        assertThat(awaitLog("OUTBOX-324")).contains("Event without id");
+    }
+
+    @Test
+    void waitingCostsNoAttempt() {
+        AtomicInteger runs = new AtomicInteger();
+
+        deliver(OnFailure.NACK, watch -> runs.incrementAndGet() < 4 ? new Attempt.Waiting(1) : new Attempt.Done());
+
+        until(() -> !steps.isEmpty());
+        assertThat(steps).containsExactly("ack");
+        assertThat(runs).hasValue(4);
+    }
+
+    @Test
+    void anOutageCostsNoAttempt() {
+        ChannelSubscriber subscriber = deliver(OnFailure.NACK, failing(3, new OutboxStoreException("down")));
+
+        until(() -> !steps.isEmpty());
+        assertThat(steps).containsExactly("ack");
+        assertThat(awaitLog("OUTBOX-328")).contains("Retrying event 7 on channel 'orders'");
+        assertThat(subscriber.stalls().find(List.of())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SKIP, is skipped, skip after 2;ack", "NACK, is nacked, nack"})
+    void anEventThatIsGivenUpIsLoggedAndStallsNothing(OnFailure action, String text, String expected) {
+        ChannelSubscriber subscriber = deliver(action, failing(Integer.MAX_VALUE, new IOException()));
+
+        until(() -> steps.contains("ack") || steps.contains("nack"));
+        assertThat(String.join(";", steps)).isEqualTo(expected);
+        assertThat(awaitLog("OUTBOX-324")).contains("Event 7 on channel 'orders' has failed 2 times and " + text);
+        assertThat(subscriber.stalls().find(List.of())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RETRY, set 'outbox.consumer.orders.on-failure'", "QUARANTINE, cannot be parked"})
+    void anEventThatIsRetriedForEverIsLoggedAsAStall(OnFailure action, String text) {
+        ChannelSubscriber subscriber = deliver(action, failing(Integer.MAX_VALUE, new IOException()));
+
+        assertThat(awaitLog("OUTBOX-324")).contains(text);
+        assertThat(subscriber.stalls().find(List.of()).orElseThrow().eventId()).contains("7");
+        assertThat(steps).isEmpty();
+    }
+}
