@@ -123,4 +123,21 @@ class AckWindowTest {
 
         awaitEnd(stopping);
     }
+
+    @Test
+    void aDroppedMessageMakesRoom() {
+        window.drop(window.add("p", 16L << 20));
+
+        assertThat(window.hasRoom()).isTrue();
+    }
+
+    @Test
+    void drainingEndsAtTheDeadline() throws InterruptedException {
+        window.start(window.add("p", 0));
+        long deadline = System.nanoTime() + Duration.ofMillis(5).toNanos();
+
+        window.awaitDrained(deadline);
+
+        assertThat(System.nanoTime() - deadline).isNotNegative();
+    }
 }

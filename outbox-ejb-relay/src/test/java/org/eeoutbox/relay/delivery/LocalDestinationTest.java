@@ -1,9 +1,11 @@
 package org.eeoutbox.relay.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +23,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
@@ -29,6 +33,7 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.AttributedFailure;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.broker.SendAbortedException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -216,5 +221,42 @@ class LocalDestinationTest {
         assertThat(publisher.destination("orders")).isSameAs(local);
         assertThat(publisher.destination("orders").whyUnknown(event)).contains("unknown");
         assertThat(publisher.destination("kafka")).isSameAs(Destination.BROKER);
+    }
+
+    @Test
+    void onceTheClaimHasEndedEachCallNeedsAnUnchangedRow() {
+        AtomicBoolean unchanged = new AtomicBoolean();
+        Parking store = (Parking) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Parking.class}, (proxy, method, all) -> unchanged.get());
+        List<CallObserver> guards = new ArrayList<>();
+        LocalDestination destination = new LocalDestination(
+                "orders",
+                scheduler,
+                () -> store,
+                row -> {
+                    guards.add(row.guard(CallObserver.NONE));
+                    return watch -> new Attempt.Done();
+                },
+                each -> Optional.empty());
+        destination.send(event);
+        CallObserver guard = guards.get(0);
+        assertThat(guard.started(TestCalls.of("1"))).isNotNull();
+
+        destination.claimEnds(event);
+        assertThatThrownBy(() -> guard.started(TestCalls.of("1"))).isInstanceOf(Run.Abandoned.class);
+
+        unchanged.set(true);
+        assertThat(guard.started(TestCalls.of("1"))).isNotNull();
+    }
+
+    @Test
+    void aParkedEventWakesTheRelay() {
+        LocalDestination destination = destination(watch -> new Attempt.Done());
+        List<ShardId> woken = new ArrayList<>();
+        destination.onStored(woken::add);
+
+        destination.stored(new ShardId("orders@billing", 3));
+
+        assertThat(woken).containsExactly(new ShardId("orders@billing", 3));
     }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.BrokerRecord;
@@ -116,5 +118,16 @@ class ParkedCopyHeadersTest {
 
         assertThat(copy.channel()).contains("orders@audit");
         assertThat(ParkedCopy.mayBeOwedTo(copy, "mail", true)).isFalse();
+    }
+
+    @Test
+    void halfOfASurrogatePairIsReplaced() {
+        assertThat(copy(Map.of(), Map.of("name", "a\ud800")).headers()).containsEntry("name", "a?");
+    }
+
+    @Test
+    void theEarlierReleasesIdCoversChannelSourceAndId() {
+        assertThat(CopyId.inEarlierRelease(copy(Map.of("source", "/shop", "id", "7"), Map.of())))
+                .contains(UUID.nameUUIDFromBytes("orders@billing\n/shop\n7".getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -15,7 +15,10 @@ class ReadOnlyDatabaseTest {
                         new SQLException("--read-only", "HY000", 1290),
                         new SQLException("read-only mode", "HY000", 1836)))
                 .allMatch(Blame::isConnectionFailure);
-        assertThat(List.of(new SQLException("no default", "HY000", 1364), new SQLException("other", "42000", 1290)))
+        assertThat(List.of(
+                        new SQLException("no default", "HY000", 1364),
+                        new SQLException("other", "42000", 1290),
+                        new SQLException("wrapped", new IllegalStateException())))
                 .noneMatch(Blame::isConnectionFailure);
     }
 }

@@ -342,4 +342,40 @@ class SchedulerThreadsTest {
         assertThat(Thread.interrupted()).isTrue();
         awaitStep("interrupted 1");
     }
+
+    @Test
+    void cancellingAJobLeavesTheOthersAlone() {
+        start(2, 0);
+        Blocking cancelled = running("1");
+        Blocking other = running("2");
+
+        scheduler.cancel(cancelled.job);
+
+        assertThat(cancelled.call.outcome().failure()).isPresent();
+        assertThat(other.call.outcome().failure()).isEmpty();
+    }
+
+    /** Its first run asks for a pause. */
+    private Job.Task pausing(String id, Duration pause) {
+        AtomicBoolean paused = new AtomicBoolean();
+        return watch ->
+                paused.getAndSet(true) ? Job.Next.finish(() -> steps.add(id)) : Job.Next.retryAfter(pause.toNanos());
+    }
+
+    @Test
+    void pausesEndWhenTheyAreDueOrAskedTo() {
+        start(1, 0);
+        Job.Task chosen = pausing("chosen", Duration.ofHours(2));
+        source.submit("long", pausing("long", Duration.ofHours(1)));
+        source.submit("short", pausing("short", Duration.ofMillis(1)));
+        source.submit("chosen", chosen);
+        finish(running("1"));
+
+        advance(Duration.ofMillis(1));
+        awaitStep("short");
+        source.retryNow(chosen::equals);
+        finish(running("2"));
+
+        assertThat(steps).containsExactly("begin 1", "end 1", "short", "chosen", "begin 2", "end 2");
+    }
 }

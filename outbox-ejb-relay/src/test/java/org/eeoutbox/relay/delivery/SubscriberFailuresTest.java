@@ -18,7 +18,9 @@ import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
@@ -40,6 +42,7 @@ class SubscriberFailuresTest {
     private final TestLog log = new TestLog();
     private final CallScheduler scheduler =
             new CallScheduler(settings(OnFailure.RETRY, Duration.ofHours(1)), 1, Thread::new, System::nanoTime);
+    private final Assignment partition = new Assignment();
     private Function<Object, Envelope> reader = message -> EVENT;
     private CompletionStage<Void> response = CompletableFuture.completedStage(null);
 
@@ -56,7 +59,7 @@ class SubscriberFailuresTest {
                 new RelayConfig.Retry(2, Duration.ofMillis(1), Duration.ofMillis(2)),
                 scheduler,
                 new ChannelSubscriber.Consumers(reader, event -> attempt, () -> steps.add("failing")),
-                message -> null);
+                message -> partition);
     }
 
     private ChannelSubscriber deliver(OnFailure action, Attempt attempt) {
@@ -207,5 +210,46 @@ class SubscriberFailuresTest {
         assertThat(awaitLog("OUTBOX-324")).contains(text);
         assertThat(subscriber.stalls().find(List.of()).orElseThrow().eventId()).contains("7");
         assertThat(steps).isEmpty();
+    }
+
+    @Test
+    void aNackThatFailsIsLogged() {
+        response = CompletableFuture.failedStage(new IllegalStateException());
+
+        deliver(OnFailure.NACK, failing(Integer.MAX_VALUE, new IOException()));
+
+        assertThat(awaitLog("OUTBOX-325")).contains("failed to ack or nack");
+    }
+
+    @Test
+    void aRevocationBetweenTwoConsumersCallsDropsTheMessage() throws InterruptedException {
+        AtomicInteger runs = new AtomicInteger();
+        ChannelSubscriber subscriber = deliver(OnFailure.RETRY, watch -> {
+            if (runs.incrementAndGet() == 1) {
+                return new Attempt.Failed(new Failure("billing", new IOException()));
+            }
+            watch.started(TestCalls.of("7")).ended(null);
+            partition.revoke();
+            steps.add("revoked");
+            watch.started(TestCalls.of("7"));
+            steps.add("second call");
+            return new Attempt.Done();
+        });
+
+        until(() ->
+                steps.contains("revoked") && subscriber.stalls().find(List.of()).isEmpty());
+        partition.awaitCalls(System.nanoTime() + Duration.ofHours(1).toNanos());
+
+        assertThat(steps).containsExactly("revoked");
+    }
+
+    @Test
+    void anotherChannelsHangingCallIsNoStall() {
+        SlowCall call = new SlowCall("mail", "billing", "shop.Billing.on", "7", Duration.ofHours(1));
+
+        assertThat(subscriber(OnFailure.RETRY, failing(0, new IOException()))
+                        .stalls()
+                        .find(List.of(call)))
+                .isEmpty();
     }
 }

@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.EventId;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.junit.jupiter.api.Test;
 
 /** The arguments that the inbox passes to a method that a connector calls. */
@@ -43,6 +46,8 @@ class InboxMessageTest {
         void direct(String payload, IncomingKafkaRecordMetadata<?, ?> metadata);
 
         void headers(String payload, Map<String, String> headers);
+
+        CompletionStage<Void> second(String other, Message<byte[]> message);
 
         void id(String payload, @EventId String id);
     }
@@ -124,5 +129,38 @@ class InboxMessageTest {
         assertThat(deliver("id", "payload", "7").event().id()).isEqualTo("7");
         assertThat(deliver("headers", "payload", Map.of("ce_id", "7")).event().id())
                 .isEqualTo("7");
+    }
+
+    @Test
+    void aMessageNeedNotBeTheFirstParameter() {
+        assertThat(deliver("second", "other", Message.of(ENVELOPE, Metadata.of(metadata)))
+                        .event()
+                        .id())
+                .isEqualTo("/shop 7");
+    }
+
+    @Test
+    void aRecordInBinaryModeKeepsItsOtherHeaders() {
+        record.headers().add("tenant", "a".getBytes(UTF_8));
+
+        Object copy = new Carriers(Stream.of(record)).toBinary(record, ConsumerRecord.class);
+
+        assertThat(((ConsumerRecord<?, ?>) copy).headers().headers("tenant")).hasSize(1);
+    }
+
+    @Test
+    void theInboxSeesNoPredecessorOfALocalEvent() {
+        EventMetadata event = EventMetadata.of(
+                Map.of("id", "7", "source", "/shop", "subject", "o", "sequence", "3", "previoussequence", "2"),
+                Map.of());
+
+        assertThat(Headers.read(event).orElseThrow().position().orElseThrow().previousSequence())
+                .hasValue(2);
+        assertThat(Headers.read(new RelayedEvent(event))
+                        .orElseThrow()
+                        .position()
+                        .orElseThrow()
+                        .previousSequence())
+                .isEmpty();
     }
 }
