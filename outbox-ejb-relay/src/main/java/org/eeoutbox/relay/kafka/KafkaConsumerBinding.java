@@ -35,10 +35,12 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
 
     @Override
     public Map<String, String> defaults(Settings incoming, String group) {
-        String login = incoming.attributes().get(JaasSyntax.ATTRIBUTE);
-        if (login != null) {
-            JaasSyntax.check(login, "'" + JaasSyntax.ATTRIBUTE + "' of the channel '" + incoming.name() + "'");
-        }
+        // Also that of the dead letters' producer.
+        incoming.attributes().forEach((name, value) -> {
+            if (name.endsWith(JaasSyntax.ATTRIBUTE)) {
+                JaasSyntax.check(value, "'" + name + "' of the channel '" + incoming.name() + "'");
+            }
+        });
         Map<String, String> defaults =
                 new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));
         defaults.putAll(KafkaBinding.loginDefaults(

@@ -62,8 +62,10 @@ record ServerConsumerSettings(Settings incoming) {
                     + " processed. Remove it.");
         }
         limitation()
-                .ifPresent(text -> warnings.add(text + ". To avoid that, set '"
-                        + MessagingKeys.incoming(incoming.name()) + "connector=outbox-kafka'."));
+                .ifPresent(
+                        text -> warnings.add(text + ". To avoid that, set '" + MessagingKeys.incoming(incoming.name())
+                                + "connector=outbox-kafka'. Give the channel the settings that it has from 'mp.messaging.connector."
+                                + incoming.connector() + ".*' or a configuration map, above all group.id."));
         return warnings;
     }
 

@@ -14,6 +14,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslClientCallbackHandler;
+import org.eeoutbox.spi.broker.ConsumerBinding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +77,21 @@ class SaslTest {
             })
     void rejectsAMalformedLogin(String login) {
         assertThat(JaasSyntax.mayBeValid(login)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sasl.jaas.config", "dead-letter-queue.sasl.jaas.config"})
+    void aConsumersMalformedLoginFailsWithoutItsPassword(String attribute) {
+        var incoming = new ConsumerBinding.Settings(
+                "orders",
+                "outbox-kafka",
+                Map.of(attribute, "Login required password=\"a\"secret\";"),
+                name -> Map.of());
+
+        assertThatThrownBy(() -> new KafkaConsumerBinding().defaults(incoming, "group"))
+                .hasMessageContaining("'" + attribute + "' of the channel 'orders' is malformed")
+                .hasMessageNotContaining("secret")
+                .hasNoCause();
     }
 
     private static SaslClient client(String mechanism, CallbackHandler handler) throws SaslException {
