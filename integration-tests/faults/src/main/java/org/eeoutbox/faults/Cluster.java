@@ -59,8 +59,11 @@ final class Cluster implements AutoCloseable {
         this.chained = chained;
     }
 
-    /** Replaces the broker's usual connector on the outgoing channels. Call it before {@link #start}. */
-    void publishThrough(String connector) {
+    /** Replaces the broker's usual connector, for publishing and for the misbehaving consumers. Call it after {@link #consumeWith}. */
+    void useConnector(String connector) {
+        if (consumers.areDeployed()) {
+            connectors.put("mp.messaging.incoming." + Consumers.LOOPBACK + ".connector", connector);
+        }
         TOPICS.forEach(topic -> connectors.put("mp.messaging.outgoing." + topic + ".connector", connector));
     }
 
@@ -104,8 +107,8 @@ final class Cluster implements AutoCloseable {
             Map<String, String> properties =
                     new HashMap<>(broker.properties(channels, node.broker().port()));
             properties.put("mp.messaging.incoming." + consumer + ".enabled", Boolean.toString(chained));
-            properties.putAll(connectors);
             properties.putAll(common);
+            properties.putAll(connectors);
             node.start(properties);
         }
         nodes.forEach(Node::awaitReady);

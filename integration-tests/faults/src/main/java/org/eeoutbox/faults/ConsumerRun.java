@@ -1,5 +1,10 @@
 package org.eeoutbox.faults;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +33,7 @@ final class ConsumerRun {
     private final Probes probes;
     private final OnCall onCall;
     private final EffectTable effects;
+    private final long earlierAssignments;
 
     ConsumerRun(Cluster cluster, Plan plan, String name, OutboxOperations operations) {
         this.cluster = cluster;
@@ -37,6 +43,20 @@ final class ConsumerRun {
         this.probes = new Probes(name, cluster.addresses());
         this.onCall = new OnCall(cluster, name, script, probes, operations);
         this.effects = new EffectTable(cluster.dataSource());
+        this.earlierAssignments = assignments();
+    }
+
+    /** How often outbox-kafka has logged that a node's consumers have joined their group or got further partitions. */
+    private long assignments() {
+        long count = 0;
+        for (Node node : cluster.nodes()) {
+            try (var lines = Files.lines(node.log(), ISO_8859_1)) {
+                count += lines.filter(line -> line.contains("OUTBOX-520")).count();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return count;
     }
 
     void start() throws SQLException {
@@ -64,8 +84,23 @@ final class ConsumerRun {
             return false;
         }
         Set<Subject> done = new HashSet<>();
-        effects.read(name).forEach(effect -> done.add(new Subject(effect.consumer(), effect.key())));
-        return dueFromBroker(arrived).stream().map(Due::subject).allMatch(done::contains);
+        List<Effect> rows = effects.read(name);
+        rows.forEach(effect -> done.add(new Subject(effect.consumer(), effect.key())));
+        // A redelivery that is still going on also looks stale.
+        return withMirror(dueFromBroker(arrived)).stream().map(Due::subject).allMatch(done::contains)
+                && staleWrites(arrived, rows).isEmpty();
+    }
+
+    private List<Due> withMirror(List<Due> due) {
+        List<Due> all = new ArrayList<>(due);
+        due.stream()
+                .filter(each -> cluster.consumers().mirror() && each.consumer().equals(Consumers.BILLING))
+                .forEach(each -> all.add(new Due(Consumers.MIRROR, each.account(), each.key(), each.ordered())));
+        return all;
+    }
+
+    private List<Verdict.Finding> staleWrites(List<Delivery> arrived, List<Effect> rows) {
+        return MirrorChecker.staleWrites(arrived, rows, cluster.nodes().size());
     }
 
     /** Returns the probes' transactions. */
@@ -75,8 +110,10 @@ final class ConsumerRun {
     }
 
     Verdict check(History history) throws SQLException {
-        List<Effect> rows = effects.read(name);
-        List<Due> due = cluster.consumers().local() ? dueLocally(history) : dueFromBroker(history.deliveries());
+        List<Effect> all = effects.read(name);
+        List<Effect> rows = MirrorChecker.withoutRepeats(all);
+        List<Due> due =
+                cluster.consumers().local() ? dueLocally(history) : withMirror(dueFromBroker(history.deliveries()));
         Map<String, Integer> exercised = new LinkedHashMap<>();
         for (Kind kind : Kind.values()) {
             if (kind != Kind.NONE) {
@@ -86,9 +123,15 @@ final class ConsumerRun {
         exercised.put("probed", onCall.resolutions().size());
         exercised.put("repaired", onCall.repaired());
         exercised.put("republished", onCall.republished());
+        if (cluster.consumers().mirror()) {
+            exercised.put("repeated-without-inbox", all.size() - rows.size());
+            exercised.put("assignments", (int) (assignments() - earlierAssignments));
+        }
         Evidence evidence =
                 new Evidence(due, rows, onCall.resolutions(), onCall.quarantined(), script.misbehavedKeys());
-        return new Verdict(0, 0, 0, rows.size(), EffectChecker.check(evidence), exercised);
+        List<Verdict.Finding> findings = new ArrayList<>(EffectChecker.check(evidence));
+        findings.addAll(staleWrites(history.deliveries(), all));
+        return new Verdict(0, 0, 0, rows.size(), findings, exercised);
     }
 
     /** Every committed event, in commit order. */

@@ -20,18 +20,21 @@ import org.jspecify.annotations.Nullable;
  * @param local whether there is no broker
  * @param concurrency null for the default
  * @param onFailure {@code retry} or {@code quarantine}; null for the default
+ * @param mirror whether a third consumer runs without the inbox
  */
 @NullMarked
 record Consumers(
         boolean local,
         @Nullable Integer concurrency,
-        @Nullable String onFailure) {
+        @Nullable String onFailure,
+        boolean mirror) {
 
-    static final Consumers NONE = new Consumers(false, null, null);
+    static final Consumers NONE = new Consumers(false, null, null, false);
 
     static final String BILLING = "billing";
     static final String SHIPPING = "shipping";
     static final String ARCHIVE = "archive";
+    static final String MIRROR = "mirror";
     static final List<String> OF_LEDGER = List.of(BILLING, SHIPPING);
 
     /** The incoming channel through which the application reads its own ledger from a broker. */
@@ -90,7 +93,7 @@ record Consumers(
         return switch (broker) {
             case KAFKA ->
                 Map.of(
-                        prefix + "connector", "smallrye-kafka",
+                        prefix + "connector", "outbox-kafka",
                         prefix + "topic", Workload.LEDGER,
                         prefix + "session.timeout.ms", "6000",
                         prefix + "heartbeat.interval.ms", "1500",
@@ -104,6 +107,9 @@ record Consumers(
     Path select(Path war, Path directory) throws IOException {
         Path copy = War.copy(war, directory.resolve("wars-with-consumers")).path();
         try (FileSystem content = FileSystems.newFileSystem(copy)) {
+            if (!mirror) {
+                Files.delete(content.getPath(PACKAGE + "consumers/Mirror.class"));
+            }
             if (local) {
                 Files.delete(content.getPath(PACKAGE + "Copies.class"));
                 Files.delete(content.getPath(PACKAGE + "Copied.class"));

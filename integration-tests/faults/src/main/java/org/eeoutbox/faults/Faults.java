@@ -59,8 +59,11 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--on-failure", description = "Their failure policy: retry, quarantine.")
     private String onFailure;
 
-    @Option(names = "--connector", description = "The connector that publishes to Kafka: smallrye-kafka, outbox-kafka.")
+    @Option(names = "--connector", description = "The Kafka connector: smallrye-kafka, outbox-kafka.")
     private String connector;
+
+    @Option(names = "--without-inbox", description = "Add a Kafka consumer that has no inbox.")
+    private boolean withoutInbox;
 
     @Option(names = "--plan", description = "Print the plans and run nothing.")
     private boolean plan;
@@ -142,10 +145,14 @@ public final class Faults implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--on-failure takes retry or quarantine, not '" + onFailure + "'");
         }
-        Consumers consumers = new Consumers(isLocal(), concurrency, onFailure);
+        if (withoutInbox && !broker.equals("kafka")) {
+            throw new ParameterException(spec.commandLine(), "--without-inbox needs --broker kafka");
+        }
+        Consumers consumers = new Consumers(isLocal(), concurrency, onFailure, withoutInbox);
         if (soak != null && consumers.areDeployed()) {
             throw new ParameterException(
-                    spec.commandLine(), "--soak has no consumers: omit --broker local, --concurrency and --on-failure");
+                    spec.commandLine(),
+                    "--soak has no consumers: omit --broker local, --concurrency, --on-failure and --without-inbox");
         }
         return consumers;
     }
@@ -191,10 +198,10 @@ public final class Faults implements Callable<Integer> {
         // The one place that stops everything: at the end, at Ctrl-C and at SIGTERM alike.
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-cluster"));
         System.err.println("Logs: " + directory);
-        if (connector != null) {
-            cluster.publishThrough(connector);
-        }
         cluster.consumeWith(consumers);
+        if (connector != null) {
+            cluster.useConnector(connector);
+        }
         if (isLocal()) {
             cluster.startLocal(database);
         } else {

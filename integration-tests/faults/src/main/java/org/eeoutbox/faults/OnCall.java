@@ -111,6 +111,7 @@ final class OnCall {
     private void resolveIfProbesHavePassed() throws SQLException {
         List<Effect> effects = new EffectTable(cluster.dataSource()).read(run);
         boolean passed = effects.stream()
+                        .filter(effect -> Consumers.OF_LEDGER.contains(effect.consumer()))
                         .filter(effect -> probeKeys.contains(effect.key()))
                         .count()
                 >= (long) probeKeys.size() * Consumers.OF_LEDGER.size();

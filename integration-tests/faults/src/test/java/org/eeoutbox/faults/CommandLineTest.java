@@ -18,6 +18,7 @@ class CommandLineTest {
             --concurrency 0         | --concurrency takes a number from 1 to 256
             --on-failure skip       | --on-failure takes retry or quarantine, not 'skip'
             --soak 1m --broker local | --soak has no consumers
+            --without-inbox --broker jms | --without-inbox needs --broker kafka
             --db oracle             | --db takes postgresql, mariadb or mysql, not 'oracle'
             --db                    | --db needs a value
             --db mysql --relay cdc  | --relay cdc needs PostgreSQL

@@ -34,16 +34,21 @@ public class Effects {
                 entry.key,
                 event.type(),
                 Boolean.toString("repaired".equals(entry.text))));
+        insert(consumer, entry, ending);
+        if (ending.equals("throw")) {
+            throw new IllegalStateException("The downstream service has rejected " + entry.key);
+        }
+        return ending;
+    }
+
+    /** Inserts the row alone. */
+    public void insert(String consumer, Posting.Line entry, String ending) {
         em.createNativeQuery("INSERT INTO consumer_effect (consumer, account, event_key, ending) VALUES (?, ?, ?, ?)")
                 .setParameter(1, consumer)
                 .setParameter(2, entry.account)
                 .setParameter(3, entry.key)
                 .setParameter(4, ending)
                 .executeUpdate();
-        if (ending.equals("throw")) {
-            throw new IllegalStateException("The downstream service has rejected " + entry.key);
-        }
-        return ending;
     }
 
     /** Has no timeout and ignores interrupts, like a careless client. */
