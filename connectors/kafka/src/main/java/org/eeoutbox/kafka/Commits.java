@@ -1,8 +1,11 @@
 package org.eeoutbox.kafka;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -28,6 +31,10 @@ final class Commits {
     private final boolean enabled;
     private final long intervalNanos;
     private final long leaseNanos;
+
+    /** The partitions for which a commit has succeeded. */
+    private final Set<TopicPartition> stored = new HashSet<>();
+
     private volatile long provenAt = System.nanoTime();
     private long sentAt = provenAt;
     private boolean awaitsResponse;
@@ -61,7 +68,8 @@ final class Commits {
     }
 
     /** Joining the group is a proof too. */
-    void joined() {
+    void joined(Collection<TopicPartition> added) {
+        stored.removeAll(Set.copyOf(added));
         provenAt = System.nanoTime();
         committed = Map.of();
     }
@@ -94,18 +102,32 @@ final class Commits {
         failure = cause == null ? null : Causes.of(cause).reduce(cause, (outer, inner) -> inner);
         if (cause == null) {
             committed = offsets;
+            stored.addAll(offsets.keySet());
             provenAt = requestedAt - provenAt > 0 ? requestedAt : provenAt;
         }
     }
 
-    /** Blocks, so that the partitions' next owner finds the offsets. */
+    /**
+     * Blocks, so that the partitions' next owner finds the offsets. Tries once: the partitions of a deleted topic are revoked
+     * too, and a retry could commit their offsets into a new topic of the same name.
+     */
     void commitLast(List<Partition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions);
+        Set<TopicPartition> earlier = new HashSet<>(offsets.keySet());
+        earlier.retainAll(stored);
         if (!enabled || committed.entrySet().containsAll(offsets.entrySet())) {
             return;
         }
         try {
-            consumer.commitSync(offsets, LAST_COMMIT);
+            // Kafka deletes the offsets with their topic.
+            Map<TopicPartition, OffsetAndMetadata> found = consumer.committed(earlier, LAST_COMMIT);
+            earlier.stream().filter(id -> found.get(id) == null).forEach(offsets::remove);
+            consumer.commitAsync(offsets, (unused, cause) -> {
+                if (cause != null) {
+                    KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), cause.toString());
+                }
+            });
+            consumer.commitSync(Map.of(), LAST_COMMIT); // Waits for it.
         } catch (KafkaException e) {
             KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), e.toString());
         }

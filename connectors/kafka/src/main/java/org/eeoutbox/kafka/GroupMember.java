@@ -150,7 +150,7 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> ids) {
-        commits.joined();
+        commits.joined(ids);
         ids.forEach(id -> partitions.put(new Partition(id, new Assignment(commits::holdsLease))));
         if (!joined || !ids.isEmpty()) {
             state.assigned();

@@ -18,7 +18,7 @@ enum KafkaLog implements LogMessage {
             526,
             Level.WARNING,
             "Channel '%s' gives up the partitions %s while calls are still running. Their next owner repeats these events."),
-    UNREADABLE(527, Level.WARNING, "Channel '%s' cannot deserialize the record at offset %d of %s, and %s it.");
+    UNREADABLE(527, Level.WARNING, "Channel '%s' cannot deserialize the record at offset %d of %s, and retries it.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

@@ -19,7 +19,7 @@ final class KafkaReceiver implements Subscription {
     private static final long MAX_DELAY_MILLIS = 30_000;
 
     /** Longer than a member needs for its running calls, its last commit and leaving the group. */
-    private static final long STOP_MILLIS = 15_000;
+    private static final long STOP_MILLIS = 20_000;
 
     private final ReceiverSettings settings;
     private final Subscriber<? super Message<Object>> subscriber;

@@ -24,21 +24,16 @@ final class Messages implements AutoCloseable {
     }
 
     /**
-     * Call it on the polling thread. Returns false for a record that cannot be deserialized and has to be polled again; nacking
-     * that one would also take back the records before it.
+     * Call it on the polling thread. Returns false for a record that cannot be deserialized and has to be polled again. It is
+     * never nacked, since it has had no attempts and the cause may be an outage.
      */
     boolean accept(ConsumerRecord<byte[], byte[]> record, Partition partition, long bytes) {
         ConsumerRecord<?, ?> decoded;
         try {
             decoded = decoder.decode(record);
         } catch (RuntimeException e) {
-            boolean retries = settings.failureStrategy() == ReceiverSettings.FailureStrategy.FAIL;
-            KafkaLog.UNREADABLE.limited(
-                    limiter, "", e, settings.channel(), record.offset(), partition.id(), retries ? "retries" : "nacks");
-            if (!retries) {
-                new Outcome(record, partition, bytes).nack(e);
-            }
-            return !retries;
+            KafkaLog.UNREADABLE.limited(limiter, "", e, settings.channel(), record.offset(), partition.id());
+            return false;
         }
         queue.add(new ReceivedRecord(decoded, new Outcome(record, partition, bytes)));
         return true;

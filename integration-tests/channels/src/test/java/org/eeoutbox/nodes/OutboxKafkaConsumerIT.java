@@ -261,6 +261,29 @@ class OutboxKafkaConsumerIT {
         assertThat(effects).containsExactly(new Step("first", 1), new Step("second", 1));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aDeletedTopicsOffsetsAreNotCommittedIntoItsSuccessor(String protocol) throws Exception {
+        useProtocol(protocol);
+        kafka.publish(0, "old", 1, 5);
+        kafka.publish(0, "slow", 1, 1);
+        Node node = kafka.start(this::work);
+        eventually().until(() -> kafka.committed(0) == 5 && begun.size() == 6);
+
+        kafka.admin.deleteTopics(List.of(kafka.topic)).all().get();
+        eventually().until(() -> Double.isNaN(lag(node, 0)));
+        permits.release(); // Its offset is left for the last commit.
+        BROKER.createTopic(kafka.topic, 2);
+        try (var producer = kafka.producer(Map.of())) {
+            for (int number = 1; number <= 10; number++) {
+                producer.send(kafka.record(0, new Step("new", number), 0)).get();
+            }
+        }
+
+        eventually().until(() -> numbers("new").contains(10));
+        assertThat(numbers("new")).isEqualTo(upTo(10));
+    }
+
     private void startNackingTheSecond(String strategy, AtomicBoolean broken) throws Exception {
         kafka.settings.putAll(Map.of(CONCURRENCY, "4", "outbox.attempts.max", "2"));
         kafka.set("failure-strategy", strategy);

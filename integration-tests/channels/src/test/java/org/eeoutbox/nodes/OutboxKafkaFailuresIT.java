@@ -218,6 +218,7 @@ class OutboxKafkaFailuresIT {
     @Test
     void aRecordThatTheConnectorCannotDeserializeBlocksOnlyItsSuccessors() throws Exception {
         kafka.set("key.deserializer", Keys.class.getName());
+        kafka.set("failure-strategy", "ignore");
         kafka.publish(0, "a", 1, 2);
         kafka.publish(0, "unreadable", 1, 1);
         kafka.publish(0, "a", 3, 3);

@@ -18,6 +18,7 @@ record ServerConsumerSettings(Settings incoming) {
 
     private static final String AUTO_COMMIT = "enable.auto.commit";
     private static final String COMMIT_STRATEGY = "commit-strategy";
+    private static final String OFFSET_RESET = "auto.offset.reset";
     private static final String POLL_INTERVAL = "max.poll.interval.ms";
 
     /** SmallRye limits its queue only by count, to fewer than three polls. */
@@ -29,7 +30,9 @@ record ServerConsumerSettings(Settings incoming) {
     Map<String, String> defaults() {
         Map<String, String> defaults = new HashMap<>(Map.of("isolation.level", "read_committed"));
         if (isSmallRye()) {
-            defaults.put(LISTENER, RebalanceExtension.IDENTIFIER);
+            if (!startsAtTheEnd()) {
+                defaults.put(LISTENER, RebalanceExtension.IDENTIFIER);
+            }
             defaults.put("max.poll.records", Integer.toString(RECORDS_PER_POLL));
             // It would wait five seconds for the acks of records that the stopped consumers will never take.
             defaults.put("graceful-shutdown", "false");
@@ -77,12 +80,19 @@ record ServerConsumerSettings(Settings incoming) {
                     + POLL_INTERVAL + "' expel this node from its group, and " + stale);
         } else if (!isSmallRye() || !readsAhead) {
             return Optional.empty();
+        } else if (startsAtTheEnd()) {
+            return Optional.of("'" + OFFSET_RESET + "' is not 'earliest', so " + stale);
         }
         return Optional.of(
                 value(LISTENER).isPresent()
                         ? "the channel has its own rebalance listener, so " + stale
                         : "smallrye-kafka commits before the running calls have ended, so a rebalance repeats their"
                                 + " events, and it limits its queue by records rather than bytes");
+    }
+
+    /** Events that a rebalance drops from a partition without a committed offset would then never come again. */
+    private boolean startsAtTheEnd() {
+        return !value(OFFSET_RESET).orElse("earliest").matches("(?i)earliest|none");
     }
 
     private boolean commitsAutomatically() {

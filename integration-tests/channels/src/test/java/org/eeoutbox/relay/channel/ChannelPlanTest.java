@@ -148,6 +148,18 @@ class ChannelPlanTest {
         assertThat(incoming(plan).value("connector")).contains(connector);
     }
 
+    @ParameterizedTest
+    @CsvSource({"earliest, true", "latest, false", "by_duration:PT1H, false"})
+    void smallRyeDropsRevokedEventsOnlyIfTheNextOwnerWillReadThem(String reset, boolean drops) {
+        Map<String, String> settings = settings("incoming", "smallrye-kafka");
+        settings.put("mp.messaging.incoming.orders.auto.offset.reset", reset);
+
+        DeploymentPlan plan = new ChannelPlanner(facts("event", "war", settings)).plan();
+
+        assertThat(incoming(plan).value("consumer-rebalance-listener.name").isPresent())
+                .isEqualTo(drops);
+    }
+
     @Test
     void refiningAddsWhatOnlyTheBeansTellAndLeavesTheFirstPlanAsItIs() {
         Map<String, String> settings = settings("incoming", "smallrye-kafka");
