@@ -31,6 +31,9 @@ final class DeadLetters implements AutoCloseable {
 
     private static final int MAX_REASON = 1_000;
 
+    /** The default of {@code buffer.memory}. */
+    private static final int MAX_BYTES = 32 << 20;
+
     private final String topic;
     private final Map<String, Object> properties;
     private final ExecutorService executor;
@@ -52,6 +55,8 @@ final class DeadLetters implements AutoCloseable {
                         && !ProducerConfig.configNames().contains(name));
         properties.remove("interceptor.classes");
         properties.put("client.id", "kafka-dead-letter-producer-" + settings.channel());
+        // A copy is larger than its record, so the topic's own limit decides.
+        properties.putIfAbsent("max.request.size", Integer.toString(MAX_BYTES));
         for (String name : ProducerConfig.configNames()) {
             settings.secret(ReceiverSettings.DEAD_LETTER_PREFIX + name).ifPresent(value -> properties.put(name, value));
         }

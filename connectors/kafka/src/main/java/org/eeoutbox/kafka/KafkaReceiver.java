@@ -105,7 +105,7 @@ final class KafkaReceiver implements Subscription {
     }
 
     private void run() {
-        try (Messages messages = new Messages(settings, queue, threads)) {
+        try (Messages messages = new Messages(settings, queue, state, threads)) {
             long delay = MIN_DELAY_MILLIS;
             while (cancelled.getCount() > 0) {
                 long startedAt = System.nanoTime();

@@ -12,11 +12,13 @@ final class Messages implements AutoCloseable {
 
     private final ReceiverSettings settings;
     private final RecordQueue queue;
+    private final ReceiverState state;
     private final RecordDecoder decoder;
     private final DeadLetters deadLetters;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    Messages(ReceiverSettings settings, RecordQueue queue, ThreadFactory threads) {
+    Messages(ReceiverSettings settings, RecordQueue queue, ReceiverState state, ThreadFactory threads) {
+        this.state = state;
         this.settings = settings;
         this.queue = queue;
         this.decoder = new RecordDecoder(settings);
@@ -33,6 +35,7 @@ final class Messages implements AutoCloseable {
             decoded = decoder.decode(record);
         } catch (RuntimeException e) {
             KafkaLog.UNREADABLE.limited(limiter, "", e, settings.channel(), record.offset(), partition.id());
+            state.blocked(partition.id(), record.offset(), "cannot be deserialized");
             return false;
         }
         queue.add(new ReceivedRecord(decoded, new Outcome(record, partition, bytes)));
@@ -85,6 +88,7 @@ final class Messages implements AutoCloseable {
                 if (failure == null) {
                     ack();
                 } else {
+                    state.blocked(partition.id(), record.offset(), "cannot be sent to the dead-letter topic");
                     reread("it could not be sent to '" + settings.deadLetterTopic() + "'", failure);
                 }
                 partition.assignment().end();

@@ -1,7 +1,10 @@
 package org.eeoutbox.kafka;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -12,13 +15,16 @@ import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.jspecify.annotations.Nullable;
 
-/** Reports how one channel's consumer is doing, to the log and to health checks. One thread changes it, and any may read. */
+/** Reports how one channel's consumer is doing, to the log and to health checks. Thread-safe. */
 final class ReceiverState {
+
+    private record Blockage(long offset, String reason) {}
 
     private final ReceiverSettings settings;
     private final Partitions partitions;
     private final Receivers receivers;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final Map<TopicPartition, Blockage> blockages = new ConcurrentHashMap<>();
     private volatile @Nullable State problem;
     private volatile boolean joined;
 
@@ -28,11 +34,34 @@ final class ReceiverState {
         this.receivers = receivers;
     }
 
+    /** Lasts until the record is finished, or the partition has moved. */
+    void blocked(TopicPartition id, long offset, String reason) {
+        blockages.put(id, new Blockage(offset, reason));
+    }
+
+    private Optional<State> blockage() {
+        blockages.entrySet().removeIf(each -> {
+            Partition partition = partitions.get(each.getKey());
+            return partition == null
+                    || partition.committable().orElse(0) > each.getValue().offset();
+        });
+        return blockages.entrySet().stream()
+                .findFirst()
+                .map(each -> new State(
+                        settings.channel(),
+                        Condition.FAILING,
+                        "The partition " + each.getKey() + " is blocked at offset "
+                                + each.getValue().offset() + ", because the record "
+                                + each.getValue().reason() + ". The log has the cause."));
+    }
+
     State current() {
         int count = partitions.ids().size();
         String text =
                 joined ? "consumes " + count + (count == 1 ? " partition" : " partitions") : "is joining its group";
-        return Objects.requireNonNullElse(problem, new State(settings.channel(), Condition.WORKING, text));
+        return Optional.ofNullable(problem)
+                .or(this::blockage)
+                .orElseGet(() -> new State(settings.channel(), Condition.WORKING, text));
     }
 
     void assigned() {

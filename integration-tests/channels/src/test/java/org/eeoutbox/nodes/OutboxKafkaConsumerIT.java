@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.nodes.Node.Step;
 import org.junit.jupiter.api.AutoClose;
@@ -284,11 +285,11 @@ class OutboxKafkaConsumerIT {
         assertThat(numbers("new")).isEqualTo(upTo(10));
     }
 
-    private void startNackingTheSecond(String strategy, AtomicBoolean broken) throws Exception {
+    private Node startNackingTheSecond(String strategy, AtomicBoolean broken) throws Exception {
         kafka.settings.putAll(Map.of(CONCURRENCY, "4", "outbox.attempts.max", "2"));
         kafka.set("failure-strategy", strategy);
         kafka.publish(0, "a", 1, 4);
-        kafka.start(step -> {
+        return kafka.start(step -> {
             if (step.number() == 2 && broken.get()) {
                 begun.add(step);
                 throw new IllegalStateException("No such customer.");
@@ -323,13 +324,15 @@ class OutboxKafkaConsumerIT {
         String letters = kafka.topic + "-dead";
         kafka.set("dead-letter-queue.topic", letters);
         kafka.set("dead-letter-queue.max.block.ms", "500");
-        startNackingTheSecond("dead-letter-queue", new AtomicBoolean(true));
+        Node node = startNackingTheSecond("dead-letter-queue", new AtomicBoolean(true));
         eventually().until(() -> begun.size() > 2);
         assertThat(numbers("a")).containsExactly(1);
+        assertThat(KafkaNodes.state(node).condition()).isEqualTo(Condition.FAILING);
 
         BROKER.createTopic(letters, 1);
 
         eventually().until(() -> kafka.committed(0) == 4);
+        assertThat(KafkaNodes.state(node).condition()).isEqualTo(Condition.WORKING);
         assertThat(numbers("a")).containsExactly(1, 3, 4);
         assertThat(BROKER.records(letters)).singleElement().satisfies(letter -> {
             assertThat(letter.key()).isEqualTo("a");

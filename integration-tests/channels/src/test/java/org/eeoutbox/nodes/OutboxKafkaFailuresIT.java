@@ -222,8 +222,9 @@ class OutboxKafkaFailuresIT {
         kafka.publish(0, "a", 1, 2);
         kafka.publish(0, "unreadable", 1, 1);
         kafka.publish(0, "a", 3, 3);
-        kafka.start(effects::add);
+        Node node = kafka.start(effects::add);
         eventually().until(() -> kafka.committed(0) >= 2);
+        assertThat(state(node).text()).contains("blocked at offset 2");
 
         kafka.publish(1, "b", 1, 1);
 

@@ -1,9 +1,13 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +29,14 @@ final class AckWindow {
     static final class Slot {
 
         private final Partition partition;
+        private final Object lane;
         private final long number;
         private final long bytes;
         private @Nullable Response response;
         private boolean failing;
 
-        private Slot(Partition partition, long number, long bytes) {
+        private Slot(Partition partition, Object lane, long number, long bytes) {
+            this.lane = lane;
             this.partition = partition;
             this.number = number;
             this.bytes = bytes;
@@ -77,8 +83,13 @@ final class AckWindow {
         return messages < maxMessages && bytes < MAX_BYTES;
     }
 
-    synchronized Slot add(Object partition, long payloadBytes) {
-        Slot slot = new Slot(partitions.computeIfAbsent(partition, Partition::new), arrivals++, payloadBytes);
+    /** Adds a message that is in no order with any other. */
+    Slot add(Object partition, long payloadBytes) {
+        return add(partition, new Object(), payloadBytes);
+    }
+
+    synchronized Slot add(Object partition, Object lane, long payloadBytes) {
+        Slot slot = new Slot(partitions.computeIfAbsent(partition, Partition::new), lane, arrivals++, payloadBytes);
         slot.partition.slots.add(slot);
         messages++;
         bytes += payloadBytes;
@@ -154,9 +165,20 @@ final class AckWindow {
         return response;
     }
 
-    /** From now on only the messages before started ones can start. */
+    /** From now on only the messages before started ones can start, and those of other partitions that they wait for. */
     synchronized void stop() {
         stopping = true;
+        List<Slot> newestFirst = partitions.values().stream()
+                .flatMap(partition -> partition.slots.stream())
+                .sorted(Comparator.comparingLong(slot -> -slot.number))
+                .toList();
+        Set<Object> waitingLanes = new HashSet<>();
+        for (Slot slot : newestFirst) {
+            if (slot.number <= slot.partition.lastStarted || waitingLanes.contains(slot.lane)) {
+                slot.partition.lastStarted = Math.max(slot.partition.lastStarted, slot.number);
+                waitingLanes.add(slot.lane);
+            }
+        }
     }
 
     /** Waits until each partition's started messages are acked, or blocked by a failing one; at most until a nano time. */

@@ -147,9 +147,12 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     @Override
     public void onNext(Message<?> message) {
-        Received received = new Received(message);
-        source.submit(received.lane(), received);
-        requested.set(false);
+        try {
+            Received received = new Received(message);
+            source.submit(received.lane(), received);
+        } finally {
+            requested.set(false);
+        }
         requestMore();
     }
 
@@ -191,8 +194,8 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             } catch (RuntimeException | LinkageError e) {
                 // Each run reads it again, and fails with the cause.
             }
-            this.slot =
-                    window.add(assignment, event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
+            this.slot = window.add(
+                    assignment, lane(), event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
         }
 
         Object lane() {

@@ -305,6 +305,26 @@ class ChannelSubscriberTest {
 
     @Test
     @Timeout(30)
+    void aStopAlsoFinishesWhatThoseEventsWaitForInAnotherPartition() {
+        Semaphore permit = new Semaphore(0);
+        ChannelSubscriber subscriber = slowFirstCall(permit);
+        Assignment first = new Assignment();
+        Assignment second = new Assignment();
+        send(subscriber, first, "1", "a");
+        send(subscriber, first, "2", "a");
+        send(subscriber, second, "3", "a");
+        send(subscriber, second, "4", "b");
+        await().until(() -> steps.containsAll(List.of("begin1", "call4")));
+
+        subscriber.stop();
+        permit.release();
+        subscriber.awaitDrained(inAMinute());
+
+        assertThat(steps).contains("ack1", "ack2", "ack3", "ack4");
+    }
+
+    @Test
+    @Timeout(30)
     void aStopDoesNotWaitForAFailingEvent() {
         retryDelay = Duration.ofHours(1);
         ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, OptionalInt.of(1), event -> {
