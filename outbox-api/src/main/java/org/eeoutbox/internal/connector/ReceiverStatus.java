@@ -8,6 +8,7 @@ public interface ReceiverStatus {
 
     /** Whether a channel receives. */
     enum Condition {
+        /** It receives, or has nothing to receive. */
         WORKING,
         /** It receives nothing, and the connector keeps trying. */
         FAILING,
