@@ -33,7 +33,7 @@ class LocalStarterIT {
                     .withResource(GettingStarted.CONFIG, GettingStarted.kafkaConfig(kafka.bootstrapServers()));
 
             server.run(war.path(), directory, (uri, log) -> {
-                ShopClient.assertDelivers(uri, log);
+                server.assertDeliversThroughKafka(uri, log);
 
                 try (KafkaTopic topic = kafka.topic("orders")) {
                     assertThat(topic.await(1, record -> true))

@@ -146,7 +146,7 @@ class PublishedArtifactsIT {
             server.run(
                     new War(war).withResource(GettingStarted.CONFIG, config).path(),
                     war.getParent(),
-                    ShopClient::assertDelivers);
+                    server::assertDeliversThroughKafka);
 
             try (KafkaTopic topic = kafka.topic("orders")) {
                 assertThat(topic.await(1, record -> true))

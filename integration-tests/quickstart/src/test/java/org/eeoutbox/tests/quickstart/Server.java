@@ -46,6 +46,12 @@ enum Server {
         }
     }
 
+    /** Liberty's own connector has limits of which every typed consumer is warned. */
+    void assertDeliversThroughKafka(URI server, Path log) throws Exception {
+        String[] warnings = this == LIBERTY_WITH_MESSAGING ? new String[] {"OUTBOX-345"} : new String[0];
+        new ShopClient(server.resolve("shop/api/")).assertDeliversWithWarnings(log, warnings);
+    }
+
     private ServerProcess start(Path archive, Path directory) throws IOException {
         String serverXml = Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
         return switch (this) {

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.PayaraMicro;
@@ -44,6 +45,11 @@ record ShopClient(URI api) {
 
     /** The requests of getting started give the output shown there, and the outbox has nothing to warn about. */
     void assertDelivers(Path log) throws Exception {
+        assertDeliversWithWarnings(log);
+    }
+
+    /** The same, with one warning for each of the texts. */
+    void assertDeliversWithWarnings(Path log, String... texts) throws Exception {
         post("orders", "application/x-www-form-urlencoded", "total=19.99");
 
         await().atMost(TIMEOUT).until(() -> !get("orders/invoices").equals("[]"));
@@ -52,7 +58,8 @@ record ShopClient(URI api) {
                 .anyMatch(line -> line.contains("OUTBOX-"))
                 .noneMatch(line -> line.contains("No SLF4J providers"))
                 .filteredOn(line -> line.contains("OUTBOX-") || line.contains("eeoutbox"))
-                .noneMatch(Pattern.compile("WARN|SEVERE|ERROR| [WE] ").asPredicate());
+                .filteredOn(Pattern.compile("WARN|SEVERE|ERROR| [WE] ").asPredicate())
+                .zipSatisfy(List.of(texts), (line, text) -> assertThat(line).contains(text));
     }
 
     String get(String path) throws IOException, InterruptedException {
