@@ -9,13 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bin/bench consumers}: local delivery against Spring Modulith, concurrency on Kafka, and heap by backlog. */
+/** {@code bin/bench consumers}: local delivery against Spring Modulith, concurrency and connectors on Kafka, and heap by backlog. */
 @Command(name = "consumers")
 @NullMarked
 final class Consumers implements Callable<Integer> {
@@ -31,7 +32,7 @@ final class Consumers implements Callable<Integer> {
     private int rounds = 3;
 
     @Option(names = "--tables", split = ",")
-    private List<String> tables = List.of("local", "kafka", "heap");
+    private List<String> tables = List.of("local", "kafka", "heap", "connectors", "quickstart");
 
     @Option(names = "--jvm")
     private List<String> jvm = new ArrayList<>();
@@ -61,10 +62,16 @@ final class Consumers implements Callable<Integer> {
             if (!lab.missing().isEmpty()) {
                 return 1;
             }
-            try (PayaraOutbox server = lab.configured("outbox", configuration(lab));
-                    Producer<String, String> producer = KafkaFeed.producer(lab.kafka())) {
-                server.awaitReady();
-                measure(lab, server, producer);
+            if (!tables.stream().allMatch("quickstart"::equals)) {
+                try (PayaraOutbox server = lab.configured("outbox", configuration(lab));
+                        Producer<String, String> producer = KafkaFeed.producer(lab.kafka())) {
+                    server.awaitReady();
+                    measure(lab, server, producer);
+                }
+            }
+            if (tables.contains("quickstart")) {
+                Run.say("Deploying the quickstart");
+                System.out.println(new KafkaQuickstart(lab).measure(rounds));
             }
         }
         System.err.println("Each event took effect once. The run took "
@@ -82,12 +89,19 @@ final class Consumers implements Callable<Integer> {
                 jvm);
     }
 
-    private static Map<String, String> configuration(Lab lab) {
+    private Map<String, String> configuration(Lab lab) {
         Map<String, String> configuration = new HashMap<>();
         configuration.put("outbox.consumer.outbox.concurrency", Integer.toString(LOCAL_THREADS));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "serial", 1));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "concurrent", KAFKA_THREADS));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "fast", KAFKA_THREADS));
+        configuration.putAll(KafkaFeed.channel(lab.kafka(), "own", KAFKA_THREADS, "outbox-kafka"));
+        configuration.putAll(KafkaFeed.channel(lab.kafka(), "own-single", 0, "outbox-kafka"));
+        configuration.putAll(KafkaFeed.channel(lab.kafka(), "single", 0, "smallrye-kafka"));
+        for (String channel : List.of("own", "own-single", "single")) {
+            configuration.put(
+                    "mp.messaging.incoming." + channel + ".enabled", Boolean.toString(tables.contains("connectors")));
+        }
         return configuration;
     }
 
@@ -106,6 +120,25 @@ final class Consumers implements Callable<Integer> {
         }
         if (tables.contains("kafka")) {
             kafka(lab, concurrent, serial, fast);
+        }
+        if (tables.contains("connectors")) {
+            BiFunction<String, String, MeasuredConsumer> on = (connector, channel) -> new MeasuredConsumer(
+                    connector,
+                    server,
+                    channel.equals("fast") ? fast.feed() : new KafkaFeed(producer, channel, database),
+                    effects);
+            connectors(
+                    lab,
+                    "concurrency " + KAFKA_THREADS,
+                    on.apply("outbox-kafka", "own"),
+                    on.apply("smallrye-kafka", "fast"),
+                    5);
+            connectors(
+                    lab,
+                    "one event at a time",
+                    on.apply("outbox-kafka", "own-single"),
+                    on.apply("smallrye-kafka", "single"),
+                    2);
         }
         if (tables.contains("heap")) {
             Run.say("Measuring the heap");
@@ -146,6 +179,22 @@ final class Consumers implements Callable<Integer> {
         Table table = new Table("A Kafka consumer whose call waits 20 ms", "setting");
         compare(table, lab, new Side(concurrent, many), new Side(serial, few));
         System.out.println(table.markdown(List.of(Drain.RATE, "ratio")));
+    }
+
+    private void connectors(Lab lab, String setting, MeasuredConsumer own, MeasuredConsumer smallRye, int perAggregate)
+            throws SQLException, InterruptedException {
+        Work work = new Work(perAggregate * aggregates, aggregates);
+        Run.say("Warming up the connectors, " + setting);
+        // In turns, since they share most of their code.
+        for (MeasuredConsumer each : List.of(own, smallRye, own, smallRye)) {
+            each.warmUp(work, warmUp.dividedBy(8));
+        }
+        Run.say("Measuring the connectors");
+        Table table = new Table("A Kafka consumer of " + work + ", " + setting, "connector");
+        compare(table, lab, new Side(own, work), new Side(smallRye, work));
+        List<String> columns = new ArrayList<>(List.of(Drain.RATE, "ratio"));
+        columns.addAll(Processors.DATABASE_AND_RELAY);
+        System.out.println(table.markdown(columns));
     }
 
     private record Side(MeasuredConsumer consumer, Work work) {

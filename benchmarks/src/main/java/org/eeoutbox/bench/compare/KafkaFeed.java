@@ -54,8 +54,21 @@ final class KafkaFeed implements Feed {
         return Map.ofEntries(
                 Map.entry(prefix + "connector", "smallrye-kafka"),
                 Map.entry(prefix + "bootstrap.servers", broker.bootstrapServers()),
+                // Kafka's default, which is faster than the one that the outbox gives this connector.
+                Map.entry(prefix + "max.poll.records", "500"),
                 Map.entry(prefix + "isolation.level", "read_committed"),
                 Map.entry("outbox.consumer." + name + ".concurrency", Integer.toString(concurrency)));
+    }
+
+    /** The same for one connector. A concurrency of 0 leaves it unset, which is one event at a time. */
+    static Map<String, String> channel(KafkaBroker broker, String name, int concurrency, String connector) {
+        Map<String, String> configuration = new HashMap<>(channel(broker, name, concurrency));
+        configuration.put("mp.messaging.incoming." + name + ".connector", connector);
+        if (!connector.equals("smallrye-kafka")) {
+            configuration.remove("mp.messaging.incoming." + name + ".max.poll.records");
+        }
+        configuration.remove("outbox.consumer." + name + ".concurrency", "0");
+        return configuration;
     }
 
     @Override

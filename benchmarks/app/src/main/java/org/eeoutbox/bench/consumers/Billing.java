@@ -29,6 +29,27 @@ public class Billing {
         bill(event);
     }
 
+    /** The same through outbox-kafka. */
+    @Incoming("own")
+    @Idempotent("own")
+    public void own(OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Through outbox-kafka, one event at a time. */
+    @Incoming("own-single")
+    @Idempotent("own-single")
+    public void ownSingle(OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Through smallrye-kafka, one event at a time. */
+    @Incoming("single")
+    @Idempotent("single")
+    public void single(OrderPlaced event) {
+        bill(event);
+    }
+
     /** From Kafka, one call at a time. */
     @Incoming("serial")
     @Idempotent("serial")
