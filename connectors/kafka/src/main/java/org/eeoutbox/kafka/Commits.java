@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.eeoutbox.internal.log.Causes;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,16 @@ final class Commits {
      * too, and a retry could commit their offsets into a new topic of the same name.
      */
     void commitLast(List<Partition> partitions) {
+        try {
+            tryCommitLast(partitions);
+        } catch (InterruptException e) {
+            // Open Liberty interrupts an application's threads once while it stops, which is when this commit is due.
+            Thread.interrupted();
+            tryCommitLast(partitions);
+        }
+    }
+
+    private void tryCommitLast(List<Partition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions);
         Set<TopicPartition> earlier = new HashSet<>(offsets.keySet());
         earlier.retainAll(stored);
@@ -128,6 +139,8 @@ final class Commits {
                 }
             });
             consumer.commitSync(Map.of(), LAST_COMMIT); // Waits for it.
+        } catch (InterruptException e) {
+            throw e;
         } catch (KafkaException e) {
             KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), e.toString());
         }
