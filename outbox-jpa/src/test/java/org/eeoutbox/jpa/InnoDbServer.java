@@ -1,80 +1,83 @@
 package org.eeoutbox.jpa;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.SQLException;
+import static org.eeoutbox.jpa.DatabaseServer.execute;
+
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
 
 /** One test class's database on a MariaDB or MySQL server that all tests of the JVM share. */
-public abstract class InnoDbServer implements AutoCloseable {
+public abstract class InnoDbServer implements DatabaseServer {
 
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
     private final String database = "test" + DATABASES.incrementAndGet();
-    private final Set<String> roles = new HashSet<>();
+    private final String owner = database + "owner";
+    private final Set<String> users = new HashSet<>();
 
-    /** Unpooled. Users other than root have no password. */
-    abstract DataSource connect(String database, String user);
+    /** Unpooled. Users other than root have no password. A read timeout of zero is none. */
+    abstract DataSource connect(String database, String user, Duration readTimeout);
 
     abstract String setDefaultRole(String role, String account);
 
     final void create() {
-        execute(connect("", "root"), "CREATE DATABASE " + database);
+        String account = owner + "@localhost";
+        execute(
+                connect("", "root", Duration.ZERO),
+                "CREATE DATABASE " + database,
+                "CREATE USER " + account,
+                "GRANT ALL ON " + database + ".* TO " + account,
+                // Tests watch other users' sessions through the owner's connections.
+                "GRANT PROCESS ON *.* TO " + account);
     }
 
-    /** An unpooled data source with all privileges. */
+    /** The same as {@link #superuser}. */
     public DataSource dataSource() {
-        return connect(database, "root");
+        return superuser();
     }
 
-    /** Connects as a user who has one role of roles.sql and nothing else. The tables must exist. */
-    public synchronized DataSource as(String role) {
-        String user = database + role;
-        String account = user + "@localhost";
-        if (roles.add(role)) {
-            execute(dataSource(), script().split(";\n", 0));
+    @Override
+    public DataSource superuser() {
+        return connect(database, "root", Duration.ZERO);
+    }
+
+    @Override
+    public DataSource owner(Duration readTimeout) {
+        return connect(database, owner, readTimeout);
+    }
+
+    /** A session of MariaDB has one active role, so the user's own role combines the given ones. */
+    @Override
+    public synchronized DataSource as(Duration readTimeout, String... roles) {
+        String user = database + String.join("", roles).replaceAll("outbox(_...)[a-z]*", "$1");
+        if (users.add(user)) {
+            String account = user + "@localhost";
+            String combined = user + "_r";
             execute(
-                    dataSource(),
-                    "CREATE USER " + account,
-                    "GRANT " + role + " TO " + account,
-                    setDefaultRole(role, account));
+                    superuser(),
+                    DatabaseServer.roles(superuser())
+                            .replaceAll("(?m)^--.*", "")
+                            .split(";\n", 0));
+            execute(superuser(), "CREATE USER IF NOT EXISTS " + account, "CREATE ROLE IF NOT EXISTS " + combined);
+            for (String role : roles) {
+                execute(superuser(), "GRANT " + role + " TO " + combined);
+            }
+            execute(superuser(), "GRANT " + combined + " TO " + account, setDefaultRole(combined, account));
         }
-        return connect(database, user);
+        return connect(database, user, readTimeout);
     }
 
-    private String script() {
-        String folder = new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT)
-                .dialect()
-                .name();
-        try (InputStream in = Schema.class.getResourceAsStream("/META-INF/outbox/ddl/" + folder + "/roles.sql")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^--.*", "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Override
+    public synchronized void reset() {
+        execute(connect("", "root", Duration.ZERO), "DROP DATABASE " + database, "CREATE DATABASE " + database);
+        users.clear();
     }
 
     /** Drops the database. */
     @Override
     public void close() {
-        execute(dataSource(), "DROP DATABASE " + database);
-    }
-
-    static void execute(DataSource source, String... statements) {
-        try (Connection connection = source.getConnection()) {
-            for (String statement : statements) {
-                Sql.verbatim(connection).execute(statement);
-            }
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+        execute(superuser(), "DROP DATABASE " + database);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.mariadb.jdbc.MariaDbDataSource;
@@ -29,7 +30,10 @@ public final class MariaDbServer extends InnoDbServer {
             if (server == null) {
                 server = new PatientServer(configuration());
                 // It starts without checking privileges; this turns the checks on.
-                execute(database.connect("", "root"), "FLUSH PRIVILEGES", "ALTER USER root@localhost IDENTIFIED BY ''");
+                DatabaseServer.execute(
+                        database.connect("", "root", Duration.ZERO),
+                        "FLUSH PRIVILEGES",
+                        "ALTER USER root@localhost IDENTIFIED BY ''");
             }
             database.create();
             return database;
@@ -55,10 +59,11 @@ public final class MariaDbServer extends InnoDbServer {
     }
 
     @Override
-    DataSource connect(String database, String user) {
+    DataSource connect(String database, String user, Duration readTimeout) {
         try {
-            return new MariaDbDataSource("jdbc:mariadb://127.0.0.1:"
-                    + server.getConfiguration().getPort() + "/" + database + "?user=" + user);
+            return new MariaDbDataSource(
+                    "jdbc:mariadb://127.0.0.1:" + server.getConfiguration().getPort() + "/" + database + "?user=" + user
+                            + "&socketTimeout=" + readTimeout.toMillis());
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
+import java.sql.SQLException;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.eeoutbox.lab.MySql;
 
@@ -23,11 +25,16 @@ public final class MySqlServer extends InnoDbServer {
     }
 
     @Override
-    DataSource connect(String database, String user) {
+    DataSource connect(String database, String user, Duration readTimeout) {
         MysqlDataSource source = (MysqlDataSource) SERVER.dataSource(database);
         if (!user.equals(SERVER.user())) {
             source.setUser(user);
             source.setPassword("");
+        }
+        try {
+            source.setSocketTimeout((int) readTimeout.toMillis());
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
         }
         return source;
     }

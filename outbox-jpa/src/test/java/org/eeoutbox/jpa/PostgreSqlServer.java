@@ -1,0 +1,108 @@
+package org.eeoutbox.jpa;
+
+import static org.eeoutbox.jpa.DatabaseServer.execute;
+import static org.eeoutbox.jpa.DatabaseServer.strings;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Map;
+import javax.sql.DataSource;
+
+/** One test class's PostgreSQL. The relay's role owns the history, so the relay's user creates the partitions. */
+public final class PostgreSqlServer implements DatabaseServer {
+
+    public static final String OWNER = "dba";
+
+    private static final String DATABASE = "postgres";
+
+    private final EmbeddedPostgres postgres;
+
+    private PostgreSqlServer(EmbeddedPostgres postgres) {
+        this.postgres = postgres;
+    }
+
+    /** Starts a server with settings such as {@code autovacuum=off}. */
+    public static PostgreSqlServer start(String... settings) {
+        EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1));
+        for (String setting : settings) {
+            String[] parts = setting.split("=", 2);
+            builder.setServerConfig(parts[0], parts[1]);
+        }
+        try {
+            PostgreSqlServer server = new PostgreSqlServer(builder.start());
+            // Tests watch other users' sessions through the owner's connections.
+            execute(
+                    server.superuser(),
+                    "CREATE ROLE " + OWNER + " LOGIN CREATEROLE IN ROLE pg_read_all_stats",
+                    "ALTER DATABASE " + DATABASE + " OWNER TO " + OWNER);
+            server.reset();
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** For other databases, users and connection properties. */
+    public EmbeddedPostgres embedded() {
+        return postgres;
+    }
+
+    @Override
+    public DataSource superuser() {
+        return postgres.getPostgresDatabase();
+    }
+
+    @Override
+    public DataSource owner(Duration readTimeout) {
+        return connect(OWNER, readTimeout);
+    }
+
+    /** The user's name is that of the roles, with "user" in place of "outbox": {@code user_application_relay}. */
+    @Override
+    public synchronized DataSource as(Duration readTimeout, String... roles) {
+        grantRoles();
+        String user = "user_" + String.join("_", roles).replace("outbox_", "");
+        if (strings(superuser(), "SELECT 1 FROM pg_roles WHERE rolname = '" + user + "'")
+                .isEmpty()) {
+            execute(superuser(), "CREATE ROLE " + user + " LOGIN IN ROLE " + String.join(", ", roles));
+        }
+        return connect(user, readTimeout);
+    }
+
+    /** Once for each set of tables, so that a test may revoke a privilege or take the history back. */
+    private void grantRoles() {
+        String granted = "SELECT 1 FROM pg_class WHERE oid = to_regclass('outbox_channel') AND relacl IS NOT NULL";
+        if (strings(superuser(), granted).isEmpty()) {
+            execute(
+                    owner(),
+                    DatabaseServer.roles(owner()),
+                    "GRANT outbox_relay TO CURRENT_USER",
+                    "GRANT CREATE ON SCHEMA public TO outbox_relay",
+                    "ALTER TABLE outbox_published OWNER TO outbox_relay");
+        }
+    }
+
+    private DataSource connect(String user, Duration readTimeout) {
+        return postgres.getDatabase(user, DATABASE, Map.of("socketTimeout", Long.toString(readTimeout.toSeconds())));
+    }
+
+    @Override
+    public void reset() {
+        execute(
+                superuser(),
+                "DROP SCHEMA public CASCADE",
+                "CREATE SCHEMA public AUTHORIZATION " + OWNER,
+                "GRANT USAGE ON SCHEMA public TO public");
+    }
+
+    @Override
+    public void close() {
+        try {
+            postgres.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
