@@ -13,6 +13,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.log.Causes;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class Commits {
 
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(15);
-    private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Consumer<?, ?> consumer;
     private final String channel;
@@ -33,7 +34,7 @@ final class Commits {
     private final long intervalNanos;
     private final long leaseNanos;
 
-    /** The partitions for which a commit has succeeded. */
+    /** The partitions that are known to have a committed offset. */
     private final Set<TopicPartition> stored = new HashSet<>();
 
     private volatile long provenAt = System.nanoTime();
@@ -82,19 +83,49 @@ final class Commits {
         }
     }
 
-    void commitIfDue(Partitions partitions) {
+    /** Returns the partitions that it has left out because their topic was deleted. Their positions mean nothing now. */
+    Set<TopicPartition> commitIfDue(Partitions partitions) {
         long now = System.nanoTime();
         boolean renews = now - sentAt >= Math.min(RENEWAL_NANOS, leaseNanos / 4);
         if (awaitsResponse ? now - sentAt < leaseNanos : !renews && now - sentAt < intervalNanos) {
-            return;
+            return Set.of();
         }
         Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions.all());
         if (!enabled || offsets.isEmpty() || (!renews && offsets.equals(committed))) {
-            return;
+            return Set.of();
         }
         sentAt = now;
-        awaitsResponse = true;
-        consumer.commitAsync(offsets, (unused, cause) -> responded(offsets, now, cause));
+        Set<TopicPartition> deleted;
+        try {
+            deleted = deletedAmong(offsets.keySet());
+        } catch (RetriableException e) {
+            responded(offsets, now, e);
+            return Set.of();
+        }
+        stored.removeAll(deleted);
+        offsets.keySet().removeAll(deleted);
+        if (!offsets.isEmpty()) {
+            awaitsResponse = true;
+            consumer.commitAsync(offsets, (unused, cause) -> responded(offsets, now, cause));
+        }
+        return deleted;
+    }
+
+    /**
+     * Kafka deletes a group's offsets with their topic. That is a consumer's only sure sign of it: commits name the topic, and
+     * would succeed in a new one of the same name.
+     */
+    private Set<TopicPartition> deletedAmong(Set<TopicPartition> ids) {
+        Map<TopicPartition, OffsetAndMetadata> found = consumer.committed(Set.copyOf(ids), TIMEOUT);
+        Set<TopicPartition> deleted = new HashSet<>();
+        for (TopicPartition id : ids) {
+            if (found.get(id) != null) {
+                stored.add(id);
+            } else if (stored.contains(id)) {
+                deleted.add(id);
+            }
+        }
+        return deleted;
     }
 
     private void responded(
@@ -124,21 +155,17 @@ final class Commits {
 
     private void tryCommitLast(List<Partition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions);
-        Set<TopicPartition> earlier = new HashSet<>(offsets.keySet());
-        earlier.retainAll(stored);
         if (!enabled || committed.entrySet().containsAll(offsets.entrySet())) {
             return;
         }
         try {
-            // Kafka deletes the offsets with their topic.
-            Map<TopicPartition, OffsetAndMetadata> found = consumer.committed(earlier, LAST_COMMIT);
-            earlier.stream().filter(id -> found.get(id) == null).forEach(offsets::remove);
+            offsets.keySet().removeAll(deletedAmong(offsets.keySet()));
             consumer.commitAsync(offsets, (unused, cause) -> {
                 if (cause != null) {
                     KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), cause.toString());
                 }
             });
-            consumer.commitSync(Map.of(), LAST_COMMIT); // Waits for it.
+            consumer.commitSync(Map.of(), TIMEOUT); // Waits for it.
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {

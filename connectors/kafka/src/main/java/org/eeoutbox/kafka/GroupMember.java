@@ -70,7 +70,7 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
             measure();
             measureAt = System.nanoTime() + MEASURE_INTERVAL_NANOS;
         }
-        commits.commitIfDue(partitions);
+        commits.commitIfDue(partitions).forEach(this::startOver);
         if (joined && (!commits.isOverdue() || partitions.ids().isEmpty())) {
             state.working();
         } else if (commits.isOverdue()) {
@@ -84,6 +84,14 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
         partitions.put(next);
         next.committable().ifPresent(offset -> readAgain(next.id(), offset));
         messages.purge();
+    }
+
+    /** All records of a topic with the deleted one's name are new, whatever {@code auto.offset.reset} says. */
+    private void startOver(TopicPartition id) {
+        KafkaLog.TOPIC_DELETED.log(settings.channel(), id);
+        revoke(List.of(id));
+        partitions.put(new Partition(id, new Assignment(commits::holdsLease)));
+        consumer.seekToBeginning(List.of(id));
     }
 
     private void readAgain(TopicPartition id, long offset) {

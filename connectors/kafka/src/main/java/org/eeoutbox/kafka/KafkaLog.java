@@ -18,7 +18,11 @@ enum KafkaLog implements LogMessage {
             526,
             Level.WARNING,
             "Channel '%s' gives up the partitions %s while calls are still running. Their next owner repeats these events."),
-    UNREADABLE(527, Level.WARNING, "Channel '%s' cannot deserialize the record at offset %d of %s, and retries it.");
+    UNREADABLE(527, Level.WARNING, "Channel '%s' cannot deserialize the record at offset %d of %s, and retries it."),
+    TOPIC_DELETED(
+            528,
+            Level.WARNING,
+            "Channel '%s' finds that the topic of %s was deleted, and reads a new one of that name from its beginning.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

@@ -22,8 +22,11 @@ final class Partitions {
 
     private static final long SHARED_BYTES = (16L << 20) - POLL_BYTES;
 
-    /** An estimate of the objects around a record. */
-    private static final long RECORD_OVERHEAD = 1024;
+    /**
+     * Covers the objects around a record. It also keeps a channel below the 10,000 unacked messages at which a typed consumer
+     * stops requesting, which would let a few blocked partitions stop the others.
+     */
+    private static final long RECORD_OVERHEAD = 2048;
 
     private final Map<TopicPartition, Partition> owned = new ConcurrentHashMap<>();
 

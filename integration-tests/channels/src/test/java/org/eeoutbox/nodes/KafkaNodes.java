@@ -69,8 +69,14 @@ final class KafkaNodes implements AutoCloseable {
 
     /** Publishes an aggregate's events with these numbers, both inclusive. */
     void publish(int partition, String aggregate, int first, int last) throws ExecutionException, InterruptedException {
+        publish(partition, aggregate, first, last, 0);
+    }
+
+    void publish(int partition, String aggregate, int first, int last, int padding)
+            throws ExecutionException, InterruptedException {
         for (int number = first; number <= last; number++) {
-            producer.send(record(partition, new Step(aggregate, number), 0)).get();
+            producer.send(record(partition, new Step(aggregate, number), padding))
+                    .get();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
 import org.eeoutbox.lab.KafkaBroker;
@@ -283,6 +284,59 @@ class OutboxKafkaConsumerIT {
 
         eventually().until(() -> numbers("new").contains(10));
         assertThat(numbers("new")).isEqualTo(upTo(10));
+    }
+
+    /** Full partitions are not fetched, so that nothing but the commits could tell the client about the deletion. */
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aTopicThatIsRecreatedUnderABusyConsumerIsReadFromItsStart(String protocol) throws Exception {
+        useProtocol(protocol);
+        kafka.publish(0, "old", 1, 5);
+        kafka.publish(0, "slow", 1, 20, 500_000);
+        Node node = kafka.start(this::work);
+        eventually().until(() -> kafka.committed(0) == 5);
+        kafka.publish(1, "slow too", 1, 20, 500_000);
+        eventually().until(() -> lag(node, 0) == 20 && lag(node, 1) == 20);
+
+        kafka.admin.deleteTopics(List.of(kafka.topic)).all().get();
+        BROKER.createTopic(kafka.topic, 2);
+        try (var producer = kafka.producer(Map.of())) {
+            for (int number = 1; number <= 40; number++) {
+                producer.send(kafka.record(0, new Step("new", number), 0)).get();
+            }
+        }
+        permits.release(40);
+
+        eventually().until(() -> kafka.committed(0) == 40);
+        assertThat(numbers("new")).endsWith(upTo(40).toArray(Integer[]::new));
+    }
+
+    @Test
+    void severalBlockedPartitionsOfSmallRecordsLeaveRoomForAnother() throws Exception {
+        kafka.admin
+                .createPartitions(Map.of(kafka.topic, NewPartitions.increaseTo(5)))
+                .all()
+                .get();
+        kafka.settings.put(CONCURRENCY, "8");
+        kafka.set("metadata.max.age.ms", "500");
+        Node node = kafka.start(this::work);
+        try (var producer = kafka.producer(Map.of())) {
+            for (int partition = 0; partition < 4; partition++) {
+                int blocked = partition;
+                for (int number = 1; number <= 7_000; number++) {
+                    var unused = producer.send(kafka.record(blocked, new Step("slow" + blocked, number), 0));
+                }
+                producer.flush();
+                eventually().until(() -> begun.size() == blocked + 1);
+            }
+            eventually().until(() -> lag(node, 3) == 7_000);
+
+            producer.send(kafka.record(4, new Step("fast", 1), 0)).get();
+        }
+
+        eventually().until(() -> kafka.committed(4) == 1);
+        assertThat(effects).containsExactly(new Step("fast", 1));
+        permits.release(28_000);
     }
 
     private Node startNackingTheSecond(String strategy, AtomicBoolean broken) throws Exception {

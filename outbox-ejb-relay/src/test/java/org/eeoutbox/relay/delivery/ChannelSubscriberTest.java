@@ -278,6 +278,31 @@ class ChannelSubscriberTest {
     }
 
     @Test
+    void aDroppedEventFreesItsPlaceInTheWindow() {
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, OptionalInt.empty(), event -> Optional.empty());
+
+        send(subscriber, new Assignment(() -> false), "1", "a");
+        send(subscriber, new Assignment(), "2", "a");
+
+        await().untilAsserted(() -> assertThat(steps).contains("ack2").doesNotContain("ack1"));
+    }
+
+    @Test
+    void aRevocationDoesNotWaitForAnEventThatPausesBeforeARetry() {
+        retryDelay = Duration.ofHours(1);
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, OptionalInt.of(1), event -> {
+            steps.add("call" + event.metadata().id());
+            return event.metadata().id().equals("1") ? Optional.of(new IOException()) : Optional.empty();
+        });
+        Assignment partition = new Assignment();
+        send(subscriber, partition, "1", "a");
+        send(subscriber, new Assignment(), "2", "b");
+        await().until(() -> steps.contains("ack2"));
+
+        assertThat(partition.awaitCalls(System.nanoTime())).isTrue();
+    }
+
+    @Test
     void anExpiredLeaseStartsNoCall() {
         ChannelSubscriber subscriber = slowFirstCall(new Semaphore(0));
         send(subscriber, new Assignment(() -> false), "2", "a");
