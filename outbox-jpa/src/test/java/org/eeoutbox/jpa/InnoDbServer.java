@@ -52,15 +52,17 @@ public abstract class InnoDbServer implements DatabaseServer {
     @Override
     public synchronized DataSource as(Duration readTimeout, String... roles) {
         String user = database + String.join("", roles).replaceAll("outbox(_...)[a-z]*", "$1");
-        if (users.add(user)) {
-            String account = user + "@localhost";
-            String combined = user + "_r";
+        if (users.isEmpty()) {
             execute(
                     superuser(),
                     DatabaseServer.roles(superuser())
                             .replaceAll("(?m)^--.*", "")
                             .split(";\n", 0));
-            execute(superuser(), "CREATE USER IF NOT EXISTS " + account, "CREATE ROLE IF NOT EXISTS " + combined);
+        }
+        if (users.add(user)) {
+            String account = user + "@localhost";
+            String combined = user + "_r";
+            execute(superuser(), "CREATE USER " + account, "CREATE ROLE " + combined);
             for (String role : roles) {
                 execute(superuser(), "GRANT " + role + " TO " + combined);
             }
@@ -69,10 +71,10 @@ public abstract class InnoDbServer implements DatabaseServer {
         return connect(database, user, readTimeout);
     }
 
+    /** The grants stay. Prefer this to a new database for each test, because MariaDB's grants get slower with their number. */
     @Override
-    public synchronized void reset() {
+    public void reset() {
         execute(connect("", "root", Duration.ZERO), "DROP DATABASE " + database, "CREATE DATABASE " + database);
-        users.clear();
     }
 
     /** Drops the database. */

@@ -7,7 +7,9 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 
 /** One test class's PostgreSQL. The relay's role owns the history, so the relay's user creates the partitions. */
@@ -18,6 +20,7 @@ public final class PostgreSqlServer implements DatabaseServer {
     private static final String DATABASE = "postgres";
 
     private final EmbeddedPostgres postgres;
+    private final Set<String> users = new HashSet<>();
 
     private PostgreSqlServer(EmbeddedPostgres postgres) {
         this.postgres = postgres;
@@ -64,8 +67,7 @@ public final class PostgreSqlServer implements DatabaseServer {
     public synchronized DataSource as(Duration readTimeout, String... roles) {
         grantRoles();
         String user = "user_" + String.join("_", roles).replace("outbox_", "");
-        if (strings(superuser(), "SELECT 1 FROM pg_roles WHERE rolname = '" + user + "'")
-                .isEmpty()) {
+        if (users.add(user)) {
             execute(superuser(), "CREATE ROLE " + user + " LOGIN IN ROLE " + String.join(", ", roles));
         }
         return connect(user, readTimeout);

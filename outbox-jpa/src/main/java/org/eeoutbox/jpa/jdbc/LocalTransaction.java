@@ -37,13 +37,7 @@ public final class LocalTransaction {
     private <T> T run(Duration idleTimeout, Work<T> work) throws SQLException {
         T result;
         try {
-            int isolation = connection.getTransactionIsolation();
-            if (isolation != Connection.TRANSACTION_READ_COMMITTED
-                    && !sql.syntax().beginReadCommitted(connection)) {
-                poolIsolation = isolation;
-                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-            }
-            begin(idleTimeout);
+            beginReadCommitted(idleTimeout);
             result = work.in(sql);
             connection.commit();
         } catch (SQLException | RuntimeException | Error e) {
@@ -58,7 +52,18 @@ public final class LocalTransaction {
         return result;
     }
 
-    /** Begins without asking for the isolation level, which costs a round trip. */
+    /** Begins at READ COMMITTED. The server ends the transaction if this process freezes for the idle timeout. */
+    public void beginReadCommitted(Duration idleTimeout) throws SQLException {
+        if (!sql.syntax().beginReadCommitted(connection, idleTimeout)) {
+            poolIsolation = connection.getTransactionIsolation();
+            if (poolIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            }
+            begin(idleTimeout);
+        }
+    }
+
+    /** Saves that round trip. The first statement must be one of the dialect's that take an idle timeout. */
     public void begin(Duration idleTimeout) throws SQLException {
         sql.syntax().begin(connection, idleTimeout);
         connection.setAutoCommit(false);

@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Executes statements on one connection. No other class prepares statements or binds parameters.
  *
  * @param translation turns portable SQL into the text to prepare
- * @param timeoutSeconds for each statement; 0 for none
+ * @param timeoutSeconds for each statement, unless the connection's {@link ReadTimeout} is shorter; 0 for none
  */
 public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> translation, int timeoutSeconds) {
 
@@ -34,6 +35,11 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
     /** Consumes the current row. */
     public interface RowHandler {
         void accept(ResultSet row) throws SQLException;
+    }
+
+    /** Undoes a setting. */
+    public interface Reset {
+        void in(Sql sql) throws SQLException;
     }
 
     /** An executor that sends statements as they are. */
@@ -50,9 +56,33 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         return new Sql(connection, syntax, translation, seconds);
     }
 
+    /** Runs work whose statements may take longer than the connection's read timeout, such as an index build. */
+    public <T> T allowing(Duration longest, LocalTransaction.Work<T> work) throws SQLException {
+        return ReadTimeout.extended(this, longest, work);
+    }
+
+    /** Like try and finally, but a reset that fails on a broken connection does not hide why the work failed. */
+    public <T> T andFinally(LocalTransaction.Work<T> work, Reset reset) throws SQLException {
+        T result;
+        try {
+            result = work.in(this);
+        } catch (SQLException | RuntimeException | Error e) {
+            try {
+                reset.in(this);
+            } catch (SQLException | RuntimeException also) {
+                if (!also.equals(e)) {
+                    e.addSuppressed(also);
+                }
+            }
+            throw e;
+        }
+        reset.in(this);
+        return result;
+    }
+
     public int update(String text, @Nullable Object... parameters) throws SQLException {
         try (PreparedStatement statement = prepare(text)) {
-            return bind(statement, parameters).executeUpdate();
+            return bind(limit(statement), parameters).executeUpdate();
         }
     }
 
@@ -84,13 +114,14 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
 
     public void forEach(RowHandler handler, String text, Object... parameters) throws SQLException {
         try (PreparedStatement query = prepare(text)) {
-            read(bind(query, parameters), handler);
+            read(bind(limit(query), parameters), handler);
         }
     }
 
     /** Like {@link #forEach}, for results that may not fit in memory. The handler must not use this connection. */
     public void stream(RowHandler handler, String text, Object... parameters) throws SQLException {
         try (PreparedStatement query = prepare(text)) {
+            // No query timeout, because MariaDB would count the handler's time too.
             syntax.stream(query);
             read(bind(query, parameters), handler);
         }
@@ -110,10 +141,20 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         return connection.prepareStatement(translation.apply(text));
     }
 
-    private PreparedStatement bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
+    /** A shorter timeout that the pool has set stays. */
+    private PreparedStatement limit(PreparedStatement statement) throws SQLException {
         if (timeoutSeconds > 0) {
             statement.setQueryTimeout(timeoutSeconds);
         }
+        int seconds = ReadTimeout.querySeconds(connection);
+        if (seconds > 0) {
+            int current = statement.getQueryTimeout();
+            statement.setQueryTimeout(current == 0 ? seconds : Math.min(current, seconds));
+        }
+        return statement;
+    }
+
+    private PreparedStatement bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
         for (int i = 0; i < parameters.length; i++) {
             Object value = parameters[i];
             if (value instanceof Array array) {

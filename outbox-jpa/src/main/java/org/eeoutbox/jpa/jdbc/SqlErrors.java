@@ -23,6 +23,7 @@ public final class SqlErrors {
                 " If a privilege is missing: roles.sql, under META-INF/outbox/ddl in outbox-jpa's jar,"
                         + " grants what each part of the outbox needs.";
             case "42P05", "26000" -> " Behind PgBouncer, add prepareThreshold=0 to the JDBC URL.";
+            case "57014", "70100" -> " It waited too long for a lock, or ran longer than the read timeout allows.";
             default -> "";
         };
     }

@@ -115,10 +115,10 @@ public interface Syntax {
     default void preferIndexes(Connection connection, boolean prefer) throws SQLException {}
 
     /**
-     * Turns auto-commit off, and makes the transaction that begins READ COMMITTED without changing the session. Returns
-     * false, and does nothing, if the database cannot do that.
+     * Turns auto-commit off, and gives the transaction that begins READ COMMITTED and an idle timeout without changing the
+     * session. Returns false, and does nothing, if the database cannot do that.
      */
-    default boolean beginReadCommitted(Connection connection) throws SQLException {
+    default boolean beginReadCommitted(Connection connection, Duration idleTimeout) throws SQLException {
         return false;
     }
 

@@ -21,7 +21,10 @@ import org.jspecify.annotations.NullMarked;
 public final class Registration {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Two attempts outlast a frozen node's idle timeout. A node of an earlier release has none. */
+    private static final int LOCK_TIMEOUT_SECONDS = 4;
 
     private final Application application;
     private final Optional<DataSource> dataSource;
@@ -53,7 +56,10 @@ public final class Registration {
                     "OUTBOX-125 " + e.getSQLState(),
                     "OUTBOX-125 Cannot record this application's retention settings" + SqlErrors.describe(e)
                             + " Until that succeeds, other applications that share the outbox tables may remove its"
-                            + " rows early. The persistence unit's data source needs the role outbox_application.");
+                            + " rows early."
+                            + (String.valueOf(e.getSQLState()).startsWith("42")
+                                    ? " The persistence unit's data source needs the role outbox_application."
+                                    : ""));
         }
     }
 
@@ -114,7 +120,11 @@ public final class Registration {
 
     private void write(LocalTransaction.Work<Boolean> work) throws SQLException {
         if (dataSource.isPresent()) {
-            LocalTransaction.run(dataSource.get(), schema.context(), IDLE_TIMEOUT, work);
+            LocalTransaction.run(
+                    dataSource.get(),
+                    schema.context(),
+                    IDLE_TIMEOUT,
+                    sql -> work.in(sql.withTimeout(LOCK_TIMEOUT_SECONDS)));
         }
     }
 

@@ -124,7 +124,15 @@ public final class Retention implements Housekeeping {
         attempt(failures, () -> forgetSequences(inbox));
         attempt(failures, () -> cleanHistory(rules));
         counters.ifPresent(expiry -> attempt(failures, () -> inBatches(sql -> expiry.step(sql, rules))));
-        attempt(failures, () -> history().index(rules.now()));
+        try {
+            history().index(rules.now());
+        } catch (SQLException e) {
+            raise(failures);
+            throw new OutboxStoreException(
+                    "The outbox could not index the history" + SqlErrors.describe(e)
+                            + " Look-ups may be slow, but old rows are still removed. Retrying in a minute.",
+                    e);
+        }
     }
 
     private static void raise(List<SQLException> failures) {

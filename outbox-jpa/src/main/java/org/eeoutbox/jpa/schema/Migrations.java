@@ -43,6 +43,11 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     /** Later versions are needed only by the features that {@link #require} them. */
     private static final int REQUIRED = 2;
 
+    /** How often a node that starts tries to get tables that are in use: for about a minute, or ten seconds. */
+    private static final int REQUIRED_ATTEMPTS = 24;
+
+    private static final int OPTIONAL_ATTEMPTS = 4;
+
     private static final Duration CREATOR_TIMEOUT = Duration.ofSeconds(3);
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
@@ -127,13 +132,19 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
      * own them. They are not upgraded inside a transaction, which a failure would abort.
      */
     public Optional<String> createAtStartup(String alternatives) throws SQLException {
+        MigrationAttempts attempts = new MigrationAttempts(connection, dialect);
         if (check(false, alternatives).isPresent()) {
-            return check(true, alternatives);
+            return connection.getAutoCommit()
+                    ? attempts.run(sql -> check(true, alternatives), failed -> failed < REQUIRED_ATTEMPTS)
+                    : check(true, alternatives);
+        }
+        if (pending().isEmpty()) {
+            return Optional.empty();
         }
         String cause = " inside a transaction.";
         try {
             if (connection.getAutoCommit()) {
-                return check(true, alternatives);
+                return attempts.run(sql -> check(true, alternatives), failed -> failed < OPTIONAL_ATTEMPTS);
             }
         } catch (SQLException e) {
             cause = SqlErrors.describe(e);
@@ -227,11 +238,18 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         if (schema != null && !sql.exists("SELECT 1 FROM information_schema.schemata WHERE schema_name = ?", schema)) {
             dialect.createSchema(sql, schema);
         }
-        dialect.lockForScripts(connection, names, first);
+        Scripts scripts = new Scripts(dialect, names);
+        if (first > 1) {
+            dialect.prepareUpgrade(connection, scripts, first);
+        }
         for (int version = first; version <= VERSION; version++) {
-            for (String statement : new Scripts(dialect, names).statements(version)) {
-                // A script that stopped at a generated outbox_event has left the sequence behind.
-                sql.execute(statement.replace("CREATE SEQUENCE ", "CREATE SEQUENCE IF NOT EXISTS "));
+            for (String statement : scripts.statements(version)) {
+                if (first > 1) {
+                    dialect.upgrade(sql, statement);
+                } else {
+                    // A script that stopped at a generated outbox_event has left the sequence behind.
+                    sql.execute(statement.replace("CREATE SEQUENCE ", "CREATE SEQUENCE IF NOT EXISTS "));
+                }
             }
         }
     }

@@ -2,8 +2,10 @@ package org.eeoutbox.jpa.schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
@@ -37,8 +39,23 @@ public interface SchemaDialect extends Syntax {
         sql.execute("CREATE SCHEMA \"" + schema + '"');
     }
 
-    /** Takes the locks that must come before those of the scripts, which are about to run from a version on. */
-    default void lockForScripts(Connection connection, Names names, int first) throws SQLException {}
+    /** Runs one attempt at a migration in the current transaction, in which no statement waits longer for a table. */
+    default <T> T migrating(Sql sql, Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+        return work.in(sql);
+    }
+
+    /** Whether an attempt at a migration failed only because a table was in use. */
+    default boolean isLockTimeout(SQLException failure) {
+        return false;
+    }
+
+    /** Checks privileges and takes locks before the scripts run on existing tables, from a version on. */
+    default void prepareUpgrade(Connection connection, Scripts scripts, int first) throws SQLException {}
+
+    /** Runs a statement of a script after the first. If DDL cannot be rolled back, an earlier attempt may have run it. */
+    default void upgrade(Sql sql, String statement) throws SQLException {
+        sql.execute(statement);
+    }
 
     /** Puts the names into a DDL statement. */
     default String definition(Names names, String sql) {

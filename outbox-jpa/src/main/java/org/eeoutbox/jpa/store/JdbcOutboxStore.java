@@ -103,7 +103,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         schema.requireSame(connections.pool());
         transaction("register the channels " + channels, sql -> {
             dialect.requireReadCommitted(sql.connection());
-            Publishers.requireRelays(sql);
+            Publishers.requireRelays(sql, dialect);
             dialect.restorePositions(sql);
             for (String channel : new TreeSet<>(channels)) {
                 ShardNumbers.register(sql, channel, shards);

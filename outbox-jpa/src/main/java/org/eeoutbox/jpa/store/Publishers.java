@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -29,8 +30,8 @@ public final class Publishers {
     private Publishers() {}
 
     /** Makes sure that relays may publish; part of the connection's transaction. */
-    static void requireRelays(Sql sql) throws SQLException {
-        lock(sql);
+    static void requireRelays(Sql sql, RelayDialect dialect) throws SQLException {
+        dialect.lock(sql, Transitions.IDLE_TIMEOUT, Mutex.CHANNELS.row());
         sql.update(TO_RELAYS);
         List<String> read = channels(sql, Publisher.EXTERNAL);
         if (!read.isEmpty()) {

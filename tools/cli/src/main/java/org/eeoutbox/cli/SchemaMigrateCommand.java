@@ -3,12 +3,14 @@ package org.eeoutbox.cli;
 import jakarta.json.Json;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.MigrationAttempts;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
@@ -32,17 +34,11 @@ final class SchemaMigrateCommand extends BaseCommand {
         TableNames names = checkedNames();
         try (Connection connection = database.dataSource(environment(), true).getConnection()) {
             Scripts scripts = new Scripts(Dialect.of(connection), names);
-            // A run that waited for the lock must see what its predecessor committed.
-            if (!scripts.dialect().beginReadCommitted(connection)) {
-                connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-                connection.setAutoCommit(false);
-            }
-            lock(Sql.verbatim(connection), scripts.dialect().name());
-            int before = scripts.installed(connection);
-            SchemaStatus status = migrate(connection, scripts);
-            connection.commit();
-            List<Integer> applied =
-                    IntStream.rangeClosed(before + 1, status.version()).boxed().toList();
+            Result result = migrate(connection, scripts);
+            SchemaStatus status = result.status();
+            List<Integer> applied = IntStream.rangeClosed(result.before() + 1, status.version())
+                    .boxed()
+                    .toList();
             if (isJson()) {
                 out().println(status.json()
                         .add("applied", Json.createArrayBuilder(applied))
@@ -55,27 +51,47 @@ final class SchemaMigrateCommand extends BaseCommand {
         }
     }
 
-    /** Serializes concurrent runs, such as the init containers of several pods. Disconnecting releases the lock. */
-    private static void lock(Sql sql, String database) throws SQLException {
-        if (database.equals("postgresql")) {
-            sql.execute("SELECT pg_advisory_xact_lock(hashtext('outboxctl migrate'))");
-        } else if (Set.of("mysql", "mariadb").contains(database)
-                && !sql.strings("SELECT GET_LOCK('outboxctl migrate', 3600)").contains("1")) {
-            throw new OutboxStoreException("Timed out waiting for another migration. Retry when it has finished.");
-        }
-    }
+    private record Result(int before, SchemaStatus status) {}
 
-    private static SchemaStatus migrate(Connection connection, Scripts scripts) throws SQLException {
-        String consequence = connection.getMetaData().dataDefinitionCausesTransactionCommit()
-                ? "This database cannot roll back DDL. If some statements ran, take the rest from 'outboxctl schema print'."
-                : "Nothing was changed.";
+    private Result migrate(Connection connection, Scripts scripts) throws SQLException {
+        boolean atomic = !connection.getMetaData().dataDefinitionCausesTransactionCommit();
+        lock(Sql.verbatim(connection), scripts.dialect().name());
+        int found = scripts.installed(connection);
         try {
-            return SchemaStatus.check(connection, scripts, true);
+            return new MigrationAttempts(connection, scripts.dialect())
+                    .run(
+                            // Between atomic attempts another run may finish. Otherwise the progress is this run's own.
+                            sql -> new Result(
+                                    atomic ? scripts.installed(connection) : found,
+                                    SchemaStatus.check(connection, scripts, true)),
+                            this::keepWaiting);
         } catch (SQLException e) {
+            String consequence = atomic
+                    ? "Nothing was changed."
+                    : "This database cannot roll back DDL. If a second run does not continue, take the remaining"
+                            + " statements from 'outboxctl schema print'.";
             throw new OutboxStoreException(
                     "The migration failed (SQLState " + e.getSQLState() + "): " + e.getMessage()
                             + "\nCheck that the user owns the schema. " + consequence,
                     e);
+        }
+    }
+
+    private boolean keepWaiting(int failedAttempts) {
+        if (failedAttempts == 2) {
+            tell("Waiting for a long transaction that uses the outbox tables, such as a dump or another"
+                    + " migration. The application keeps running, and it is safe to interrupt this command.");
+        }
+        return true;
+    }
+
+    /** Serializes concurrent runs until the connection closes. On PostgreSQL each attempt takes a lock by itself. */
+    private static void lock(Sql sql, String database) throws SQLException {
+        if (Set.of("mysql", "mariadb").contains(database)
+                && !sql.allowing(
+                                Duration.ofHours(2), slow -> slow.strings("SELECT GET_LOCK('outboxctl migrate', 3600)"))
+                        .contains("1")) {
+            throw new OutboxStoreException("Timed out waiting for another migration. Retry when it has finished.");
         }
     }
 }

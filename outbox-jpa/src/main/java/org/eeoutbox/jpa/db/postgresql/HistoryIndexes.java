@@ -37,7 +37,18 @@ record HistoryIndexes(Runner transactions) {
     private static final String END =
             "CAST(substring(pg_get_expr(c.relpartbound, c.oid) FROM 'TO [(]''(.*)''[)]') AS timestamp with time zone)";
 
-    private static final String OWN_WITH_ROWS = " AND pg_has_role(c.relowner, 'USAGE') AND pg_relation_size(c.oid) > 0";
+    private static final String OWN = " AND pg_has_role(c.relowner, 'USAGE')";
+
+    private static final String OWN_WITH_ROWS = OWN + " AND pg_relation_size(c.oid) > 0";
+
+    /** The migration leaves out the partitions of other owners. The size is the one up to which it builds this index. */
+    private static final String LACKS_BRIN =
+            "pg_relation_size(c.oid) < 32000000 AND NOT EXISTS (SELECT 1 FROM pg_index i"
+                    + " JOIN pg_class x ON x.oid = i.indexrelid JOIN pg_am a ON a.oid = x.relam"
+                    + " WHERE i.indrelid = c.oid AND a.amname = 'brin')";
+
+    /** The read timeout is meant for queries, but a connection that is silently lost must not block retention forever. */
+    private static final Duration LONGEST_BUILD = Duration.ofHours(1);
 
     /** Parameter: one of the keys. */
     private static final String LACKS = "NOT EXISTS (SELECT 1 FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid"
@@ -66,6 +77,7 @@ record HistoryIndexes(Runner transactions) {
     void update(Instant now) throws SQLException {
         Instant closedBefore = now.minus(CLOSED_AFTER);
         if (transactions.run(sql -> hasWork(sql, closedBefore))) {
+            attempt(sql -> addBrin(sql, closedBefore));
             attempt(sql -> summarize(sql, closedBefore));
             for (String key : KEYS) {
                 attempt(sql -> build(sql, key, closedBefore));
@@ -76,11 +88,26 @@ record HistoryIndexes(Runner transactions) {
     /** One statement, which is all that an idle relay needs. */
     private static boolean hasWork(Sql sql, Instant closedBefore) throws SQLException {
         return sql.exists(
-                "SELECT 1" + PARTITIONS + OWN_WITH_ROWS + " AND EXISTS (" + DEFERRED + ") AND " + END
-                        + " IS NOT NULL AND (" + END + " > ? OR " + LACKS + " OR " + LACKS + ")",
+                "SELECT 1" + PARTITIONS + OWN + " AND EXISTS (" + DEFERRED + ") AND CASE WHEN " + END
+                        + " > ? THEN pg_relation_size(c.oid) > 0 OR " + LACKS_BRIN + " ELSE " + END
+                        + " IS NOT NULL AND pg_relation_size(c.oid) > 0 AND (" + LACKS + " OR " + LACKS + ") END",
                 closedBefore,
                 KEYS.get(0),
                 KEYS.get(1));
+    }
+
+    /** Settlements into a partition wait for this, so it neither waits long nor keeps its locks if this node freezes. */
+    private static void addBrin(Sql sql, Instant closedBefore) throws SQLException {
+        List<String> statements = sql.strings(
+                "SELECT 'CREATE INDEX ON ' || CAST(c.oid AS regclass)"
+                        + " || substring(pg_get_indexdef(to_regclass('outbox_published_lookup')) FROM ' USING brin .*')"
+                        + PARTITIONS + OWN + " AND to_regclass('outbox_published_lookup') IS NOT NULL AND " + END
+                        + " > ? AND " + LACKS_BRIN + " ORDER BY " + END + " DESC",
+                closedBefore);
+        for (String statement : statements) {
+            sql.execute("SET LOCAL lock_timeout = 100; SET LOCAL idle_in_transaction_session_timeout = 2000");
+            Sql.verbatim(sql.connection()).execute(statement);
+        }
     }
 
     /** A look-up reads all pages that have no summary yet. Vacuum writes summaries too, so this does not wait for it. */
@@ -108,10 +135,10 @@ record HistoryIndexes(Runner transactions) {
 
     private void attempt(Step step) throws SQLException {
         try {
-            transactions.alone(sql -> {
-                step.run(sql);
+            transactions.alone(sql -> sql.allowing(LONGEST_BUILD, slow -> {
+                step.run(slow);
                 return true;
-            });
+            }));
         } catch (SQLException e) {
             if (!SKIPPED.contains(String.valueOf(e.getSQLState()))) {
                 throw e;

@@ -145,11 +145,15 @@ final class PostgreSqlClaimReader extends ClaimReader {
         bounds.forget();
     }
 
-    /** Sets the transaction's idle timeout. A client may also freeze while it receives rows; only Linux detects that. */
+    /**
+     * Sets the transaction's idle timeout. A client may also freeze while it receives rows, or be killed while a statement
+     * runs; only Linux detects both.
+     */
     static String idleLimit(Duration timeout) {
         String millis = "', '" + timeout.toMillis() + "', true)";
         return "CONCAT(set_config('idle_in_transaction_session_timeout" + millis
-                + ", CASE WHEN version() LIKE '%linux%' THEN set_config('tcp_user_timeout" + millis + " END)";
+                + ", CASE WHEN version() LIKE '%linux%' THEN CONCAT(set_config('tcp_user_timeout" + millis
+                + ", set_config('client_connection_check_interval', '1000', true)) END)";
     }
 
     static <T> Object array(Sql sql, String type, Collection<T> items, Function<T, @Nullable Object> value)

@@ -26,6 +26,7 @@ import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Mutex;
+import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.spi.ShardId;
 
@@ -114,9 +115,16 @@ public final class PostgreSqlDialect implements Dialect {
 
     /** Behind a transaction pooler, a session's level would stay with the server connection, for the next client. */
     @Override
-    public boolean beginReadCommitted(Connection connection) throws SQLException {
+    public boolean beginReadCommitted(Connection connection, Duration idleTimeout) throws SQLException {
+        Sql sql = Sql.verbatim(connection);
+        String begin =
+                "SELECT current_setting('transaction_isolation'), " + PostgreSqlClaimReader.idleLimit(idleTimeout);
         connection.setAutoCommit(false);
-        Sql.verbatim(connection).execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        if (!sql.strings(begin).contains("read committed")) {
+            connection.rollback();
+            sql.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            sql.exists(begin);
+        }
         return true;
     }
 
@@ -283,15 +291,30 @@ public final class PostgreSqlDialect implements Dialect {
         return "CONCAT(current_database(), ' ', tableoid)";
     }
 
-    /**
-     * Version 4 waits for the history's readers. In one transaction with earlier versions, it would do so while holding their
-     * locks, which block capture.
-     */
+    /** The advisory lock serializes migrations, such as those of the init containers of several pods. */
     @Override
-    public void lockForScripts(Connection connection, Names names, int first) throws SQLException {
-        if (first > 1 && first < HistoryIndexes.SCHEMA_VERSION && !connection.getAutoCommit()) {
-            Sql.verbatim(connection).execute(names.in("LOCK TABLE outbox_published IN ACCESS EXCLUSIVE MODE"));
-        }
+    public <T> T migrating(Sql sql, Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+        sql.execute("SET LOCAL lock_timeout = " + lockTimeout.toMillis());
+        sql.execute("SELECT pg_advisory_xact_lock(hashtext('outboxctl migrate'))");
+        // A session learns of the tables that its predecessor has created only when it next locks a table.
+        sql.exists("SELECT 1 FROM pg_class LIMIT 1");
+        return work.in(sql);
+    }
+
+    /** A deadlock is found only after a wait of a second. */
+    @Override
+    public boolean isLockTimeout(SQLException failure) {
+        return "55P03".equals(failure.getSQLState()) || "40P01".equals(failure.getSQLState());
+    }
+
+    @Override
+    public void prepareUpgrade(Connection connection, Scripts scripts, int first) throws SQLException {
+        Upgrade.prepare(connection, scripts, first);
+    }
+
+    @Override
+    public void upgrade(Sql sql, String statement) throws SQLException {
+        sql.execute(Upgrade.forOwnPartitions(statement));
     }
 
     /** PostgreSQL rejects a schema on the names of constraints and indexes. */

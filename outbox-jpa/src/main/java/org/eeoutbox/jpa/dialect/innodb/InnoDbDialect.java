@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -33,6 +35,12 @@ import org.jspecify.annotations.Nullable;
 public abstract class InnoDbDialect implements Dialect {
 
     private static final String DIVE_LIMIT = "eq_range_index_dive_limit";
+
+    private static final int LOCK_WAIT_TIMEOUT = 1205;
+    private static final int DEADLOCK = 1213;
+
+    /** The table, column or index exists, or what is to be dropped does not. */
+    private static final Set<Integer> ALREADY_APPLIED = Set.of(1050, 1060, 1061, 1091);
 
     /** The session variables, in seconds, that end an idle transaction. */
     protected abstract List<String> idleTimeouts();
@@ -153,6 +161,30 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public String place(Names names) {
         return names.schema() == null ? "DATABASE()" : "''";
+    }
+
+    @Override
+    public <T> T migrating(Sql sql, Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+        sql.execute("SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = "
+                + Math.max(1, lockTimeout.toSeconds()));
+        return sql.andFinally(work, last -> last.execute("SET lock_wait_timeout = @outbox_lock_wait"));
+    }
+
+    @Override
+    public boolean isLockTimeout(SQLException failure) {
+        return failure.getErrorCode() == LOCK_WAIT_TIMEOUT || failure.getErrorCode() == DEADLOCK;
+    }
+
+    /** Each DDL statement is atomic, so a script continues where it has stopped. */
+    @Override
+    public void upgrade(Sql sql, String statement) throws SQLException {
+        try {
+            sql.execute(statement);
+        } catch (SQLException e) {
+            if (!ALREADY_APPLIED.contains(e.getErrorCode())) {
+                throw e;
+            }
+        }
     }
 
     @Override
