@@ -1,33 +1,31 @@
 package org.eeoutbox.jpa.capture;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 class PostgreSqlScheduleIT extends ScheduleContract {
 
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
     @Override
     DataSource owner() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
     }
 
     @Override
     DataSource as(String role) {
-        return PostgreSqlRoles.as(role, postgres);
+        return postgres.as(role);
     }
 }

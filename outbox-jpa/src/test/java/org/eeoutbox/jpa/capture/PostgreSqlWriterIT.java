@@ -1,37 +1,35 @@
 package org.eeoutbox.jpa.capture;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 class PostgreSqlWriterIT extends WriterContract {
 
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
     @Override
     DataSource owner() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
     }
 
     @Override
     DataSource application() {
-        return PostgreSqlRoles.as("outbox_application", postgres);
+        return postgres.as("outbox_application");
     }
 
     @Override

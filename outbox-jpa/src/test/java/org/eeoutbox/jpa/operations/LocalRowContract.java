@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.DatabaseServer;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
@@ -115,14 +116,14 @@ abstract class LocalRowContract extends ParkedQueueContract {
     }
 
     /** The statements make the database read-only for the application, as a failover to a standby does, and undo that. */
-    void assertAvailableUnless(String readOnly, String writable) throws SQLException {
+    void assertAvailableUnless(DataSource superuser, String readOnly, String writable) {
         Schema ofApplication = new Schema(as("outbox_application"), Schema.Mode.VALIDATE, TableNames.DEFAULT);
         assertThat(ofApplication.isAvailable()).isTrue();
-        tables.execute(readOnly);
+        DatabaseServer.execute(superuser, readOnly);
         try {
             assertThat(ofApplication.isAvailable()).isFalse();
         } finally {
-            tables.execute(writable);
+            DatabaseServer.execute(superuser, writable);
         }
         assertThat(ofApplication.isAvailable()).isTrue();
     }

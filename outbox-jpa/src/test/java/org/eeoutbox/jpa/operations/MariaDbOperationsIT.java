@@ -21,7 +21,7 @@ class MariaDbOperationsIT extends BulkContract {
 
     @Override
     DataSource dataSource() {
-        return mariaDb.dataSource();
+        return mariaDb.owner();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations;
 
-import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
@@ -13,7 +12,7 @@ class MariaDbParkingIT extends LocalRowContract {
 
     @Override
     DataSource owner() {
-        return SERVER.dataSource();
+        return SERVER.owner();
     }
 
     @Override
@@ -22,7 +21,7 @@ class MariaDbParkingIT extends LocalRowContract {
     }
 
     @Test
-    void aReadOnlyDatabaseIsUnavailableToConsumers() throws SQLException {
-        assertAvailableUnless("SET GLOBAL read_only = ON", "SET GLOBAL read_only = OFF");
+    void aReadOnlyDatabaseIsUnavailableToConsumers() {
+        assertAvailableUnless(SERVER.superuser(), "SET GLOBAL read_only = ON", "SET GLOBAL read_only = OFF");
     }
 }

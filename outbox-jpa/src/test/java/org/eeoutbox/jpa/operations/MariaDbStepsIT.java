@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations;
 
-import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
@@ -12,13 +11,12 @@ class MariaDbStepsIT extends ErasureContract {
 
     @Override
     DataSource owner() {
-        return SERVER.dataSource();
+        return SERVER.owner();
     }
 
     @Override
-    DataSource asEraser() throws SQLException {
-        tables.execute("GRANT outbox_operator TO outbox_eraser");
-        return as("outbox_eraser");
+    DataSource asEraser() {
+        return SERVER.as("outbox_operator", "outbox_eraser");
     }
 
     @Override

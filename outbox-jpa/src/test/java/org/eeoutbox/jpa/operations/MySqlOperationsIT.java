@@ -21,7 +21,7 @@ class MySqlOperationsIT extends BulkContract {
 
     @Override
     DataSource dataSource() {
-        return mySql.dataSource();
+        return mySql.owner();
     }
 
     @Override

@@ -3,12 +3,10 @@ package org.eeoutbox.jpa.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -20,26 +18,26 @@ import org.junit.jupiter.api.Test;
 
 class PostgreSqlOperationsIT extends BulkContract {
 
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
     @Override
     DataSource dataSource() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
     }
 
     @Override
     DataSource ofOperators() {
-        return PostgreSqlRoles.as("outbox_operator", postgres);
+        return postgres.as("outbox_operator");
     }
 
     /** The bean works through the relay's data source. */
@@ -49,15 +47,18 @@ class PostgreSqlOperationsIT extends BulkContract {
         assertThatThrownBy(() -> as("outbox_relay").republish(event.id(), WHY))
                 .isInstanceOf(OutboxStoreException.class)
                 .hasMessageContaining("roles.sql");
-        tables.execute("CREATE ROLE shop_relay");
-        tables.execute("GRANT outbox_relay, outbox_operator TO shop_relay");
-        assertThat(as("shop_relay").repair(event.id(), Repair.tombstone(), WHY).done())
+        assertThat(as("outbox_relay", "outbox_operator")
+                        .repair(event.id(), Repair.tombstone(), WHY)
+                        .done())
                 .isTrue();
-        assertThat(as("shop_relay").republish(event.id(), WHY).done()).isTrue();
+        assertThat(as("outbox_relay", "outbox_operator")
+                        .republish(event.id(), WHY)
+                        .done())
+                .isTrue();
     }
 
-    private static OutboxOperations as(String role) {
-        DataSource relay = PostgreSqlRoles.as(role, postgres);
+    private static OutboxOperations as(String... roles) {
+        DataSource relay = postgres.as(roles);
         return new OperationsDatabase(relay, new Schema(relay, Schema.Mode.VALIDATE, TableNames.DEFAULT)).as("alice");
     }
 

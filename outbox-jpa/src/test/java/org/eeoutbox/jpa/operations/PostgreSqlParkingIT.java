@@ -1,10 +1,7 @@
 package org.eeoutbox.jpa.operations;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -12,26 +9,27 @@ import org.junit.jupiter.api.Test;
 class PostgreSqlParkingIT extends LocalRowContract {
 
     @AutoClose
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
     }
 
     @Override
     DataSource owner() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
     }
 
     @Override
     DataSource as(String role) {
-        return PostgreSqlRoles.as(role, postgres);
+        return postgres.as(role);
     }
 
     @Test
-    void aReadOnlyDatabaseIsUnavailableToConsumers() throws SQLException {
+    void aReadOnlyDatabaseIsUnavailableToConsumers() {
         assertAvailableUnless(
+                postgres.superuser(),
                 "ALTER DATABASE postgres SET default_transaction_read_only = on",
                 "BEGIN READ WRITE; ALTER DATABASE postgres RESET default_transaction_read_only; COMMIT");
     }

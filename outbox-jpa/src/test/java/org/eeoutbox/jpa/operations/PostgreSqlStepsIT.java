@@ -1,10 +1,7 @@
 package org.eeoutbox.jpa.operations;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,27 +10,26 @@ import org.junit.jupiter.api.Test;
 class PostgreSqlStepsIT extends ErasureContract {
 
     @AutoClose
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
     }
 
     @Override
     DataSource owner() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
     }
 
     @Override
-    DataSource asEraser() throws SQLException {
-        tables.execute("GRANT outbox_operator TO outbox_eraser");
-        return as("outbox_eraser");
+    DataSource asEraser() {
+        return postgres.as("outbox_operator", "outbox_eraser");
     }
 
     @Override
     DataSource as(String role) {
-        return PostgreSqlRoles.as(role, postgres);
+        return postgres.as(role);
     }
 
     @Test

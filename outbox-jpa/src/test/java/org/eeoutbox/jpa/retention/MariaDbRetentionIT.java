@@ -21,7 +21,7 @@ class MariaDbRetentionIT extends SharedTablesContract {
 
     @Override
     DataSource dataSource() {
-        return mariaDb.dataSource();
+        return mariaDb.owner();
     }
 
     @Override

@@ -21,7 +21,7 @@ class MySqlRetentionIT extends SharedTablesContract {
 
     @Override
     DataSource dataSource() {
-        return mySql.dataSource();
+        return mySql.owner();
     }
 
     @Override

@@ -2,8 +2,6 @@ package org.eeoutbox.jpa.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -19,7 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.DatabaseServer;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.spi.PublishedArchive.Published;
@@ -30,26 +29,33 @@ import org.junit.jupiter.api.Test;
 
 class PostgreSqlRetentionIT extends SharedTablesContract {
 
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
+        postgres.install();
+        postgres.as("outbox_relay");
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
     @Override
     DataSource dataSource() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
+    }
+
+    @Override
+    DataSource ofRelay() {
+        return postgres.as("outbox_relay");
     }
 
     @Override
     DataSource ofApplication() {
-        return PostgreSqlRoles.as("outbox_application", postgres);
+        return postgres.as("outbox_application");
     }
 
     @Test
@@ -177,16 +183,16 @@ class PostgreSqlRetentionIT extends SharedTablesContract {
         retention(Duration.ofDays(1)).run();
         published(OffsetDateTime.now().minusHours(30), 5);
         published(OffsetDateTime.now().plusMinutes(1), 3);
-        execute("CREATE PUBLICATION everything FOR ALL TABLES");
+        DatabaseServer.execute(postgres.superuser(), "CREATE PUBLICATION everything FOR ALL TABLES");
         try {
             retention(Duration.ofDays(1)).run();
             assertThat(count("outbox_published")).isEqualTo(3);
             for (String partition : partitions()) {
-                execute("DELETE FROM " + partition);
+                DatabaseServer.execute(postgres.superuser(), "DELETE FROM " + partition);
             }
             assertThat(count("outbox_published")).isZero();
         } finally {
-            execute("DROP PUBLICATION everything");
+            DatabaseServer.execute(postgres.superuser(), "DROP PUBLICATION everything");
         }
     }
 
@@ -230,14 +236,19 @@ class PostgreSqlRetentionIT extends SharedTablesContract {
     void aRoleWithoutTheRightToMakePartitionsCleansInBatches() throws SQLException {
         published(OffsetDateTime.now().minusHours(30), 1_200);
         published(OffsetDateTime.now(), 3);
-        DataSource limited = PostgreSqlRoles.as("outbox_relay", postgres);
-        new Retention(
-                        limited,
-                        new Schema(limited, Schema.Mode.VALIDATE, TableNames.DEFAULT),
-                        new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1)),
-                        List.of(),
-                        System::nanoTime)
-                .run();
+        DataSource limited = postgres.as("outbox_relay");
+        execute("REVOKE CREATE ON SCHEMA public FROM outbox_relay");
+        try {
+            new Retention(
+                            limited,
+                            new Schema(limited, Schema.Mode.VALIDATE, TableNames.DEFAULT),
+                            new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1)),
+                            List.of(),
+                            System::nanoTime)
+                    .run();
+        } finally {
+            execute("GRANT CREATE ON SCHEMA public TO outbox_relay");
+        }
         assertThat(count("outbox_published")).isEqualTo(3);
         assertThat(partitions()).isEmpty();
     }
@@ -247,6 +258,7 @@ class PostgreSqlRetentionIT extends SharedTablesContract {
         String name = "outbox_published_p" + start.format(DateTimeFormatter.ofPattern("yyyyMMddHH"));
         execute("CREATE TABLE " + name + " PARTITION OF outbox_published FOR VALUES FROM ('" + start + "') TO ('"
                 + start.plusHours(1) + "')");
+        execute("ALTER TABLE " + name + " OWNER TO outbox_relay");
         return name;
     }
 

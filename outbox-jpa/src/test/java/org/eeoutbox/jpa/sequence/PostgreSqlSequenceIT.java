@@ -3,12 +3,10 @@ package org.eeoutbox.jpa.sequence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.OutboxOperations;
 import org.junit.jupiter.api.AutoClose;
@@ -18,16 +16,16 @@ import org.junit.jupiter.api.Test;
 class PostgreSqlSequenceIT extends SequenceContract {
 
     @AutoClose
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = PostgreSqlServer.start();
     }
 
     @Override
     DataSource emptyDatabase() throws SQLException {
-        DataSource source = postgres.getPostgresDatabase();
+        DataSource source = postgres.owner();
         try (Connection connection = source.getConnection()) {
             Sql.verbatim(connection)
                     .execute(
@@ -38,7 +36,7 @@ class PostgreSqlSequenceIT extends SequenceContract {
 
     @Override
     DataSource as(String role) {
-        return PostgreSqlRoles.as(role, postgres);
+        return postgres.as(role);
     }
 
     @Override

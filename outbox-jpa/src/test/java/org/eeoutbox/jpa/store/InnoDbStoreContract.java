@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.DatabaseServer;
 import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.jdbc.Sql;
 
@@ -26,9 +27,10 @@ abstract class InnoDbStoreContract extends ServerStoreContract {
         }
     }
 
+    /** Only an administrator may create the database of a named schema. */
     @Override
     DataSource dataSource() {
-        return server().dataSource();
+        return names().areDefault() ? server().owner() : server().superuser();
     }
 
     /** The roles script has the default names. */
@@ -46,7 +48,7 @@ abstract class InnoDbStoreContract extends ServerStoreContract {
                     + " information_schema.innodb_trx t ON t.trx_mysql_thread_id = p.id WHERE p.command = 'Sleep'");
             for (String id : idle) {
                 found.set(true);
-                execute("KILL " + id);
+                DatabaseServer.execute(server().superuser(), "KILL " + id);
             }
             return found.get() && idle.isEmpty();
         });

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -30,7 +28,8 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.jpa.PostgreSqlRoles;
+import org.eeoutbox.jpa.DatabaseServer;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
@@ -52,13 +51,11 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     private static final int WRITERS = 16;
     private static final Duration WRITING = Duration.ofSeconds(3);
 
-    private static EmbeddedPostgres postgres;
+    private static PostgreSqlServer postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("synchronous_commit", "on")
-                .start();
+    static void start() {
+        postgres = PostgreSqlServer.start("synchronous_commit=on");
     }
 
     /** The build runs this class once more with each other version's binaries, and says which. */
@@ -69,13 +66,13 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
     @Override
     DataSource dataSource() {
-        return postgres.getPostgresDatabase();
+        return postgres.owner();
     }
 
     @Override
@@ -86,8 +83,9 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     /** MariaDB's dialect sets the level by itself. */
     @Test
     void aPoolOfAnotherIsolationLevelIsRefused() {
-        DataSource strict = postgres.getDatabase(
-                "postgres", "postgres", Map.of("options", "-c default_transaction_isolation=serializable"));
+        DataSource strict = postgres.embedded()
+                .getDatabase(
+                        "postgres", "postgres", Map.of("options", "-c default_transaction_isolation=serializable"));
         OutboxStore store = new JdbcOutboxStore(strict, schema(), 8, true);
         assertThatThrownBy(() -> store.open(Set.of("orders")))
                 .isInstanceOf(OutboxConfigurationException.class)
@@ -98,8 +96,8 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     /** A dump that was restored says the same of its age. */
     @Test
     void aCopyOfTheOutboxIsAnotherOne() throws SQLException {
-        execute("CREATE DATABASE copied");
-        DataSource copy = postgres.getDatabase("postgres", "copied");
+        DatabaseServer.execute(postgres.superuser(), "CREATE DATABASE copied");
+        DataSource copy = postgres.embedded().getDatabase("postgres", "copied");
         new Schema(copy, Schema.Mode.CREATE, names()).dialect();
         String made =
                 texts("SELECT applied_at FROM outbox_schema WHERE version = 1").get(0);
@@ -126,7 +124,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     @Override
     DataSource ofRelay() {
-        return PostgreSqlRoles.as("outbox_relay", postgres);
+        return postgres.as("outbox_relay");
     }
 
     /** As a process that is stopped while the rows of its claim are on their way: its transaction does not stand still. */
@@ -137,7 +135,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
         }
         StallingSockets.reset();
         PGSimpleDataSource stalling = new PGSimpleDataSource();
-        stalling.setUrl(postgres.getJdbcUrl("postgres", "postgres"));
+        stalling.setUrl(postgres.embedded().getJdbcUrl("postgres", "postgres"));
         stalling.setSocketFactory(StallingSockets.class.getName());
         OutboxStore frozen = new JdbcOutboxStore(stalling, schema(), 8, true);
         Limits large = new Limits(100, 1 << 30, Duration.ofSeconds(1));
@@ -377,7 +375,9 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     @Override
     void endIdleTransactions() throws SQLException {
-        execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction'");
+        DatabaseServer.execute(
+                postgres.superuser(),
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction'");
     }
 
     /** The first statement that an operation runs. */

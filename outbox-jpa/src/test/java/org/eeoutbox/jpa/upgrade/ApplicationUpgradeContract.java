@@ -209,7 +209,7 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
     }
 
     private int cancel(String id) {
-        return new ScheduledRows(new TransactionSql.ByConnection(connection), schema)
+        return new ScheduledRows(new TransactionSql.ByConnection(application), schema)
                 .delete(new AggregateKey("deadlines", "order", id), "overdue");
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AutoClose;
 class MariaDbUpgradeIT extends UpgradeContract {
 
     @AutoClose
-    private final MariaDbServer server = MariaDbServer.start();
+    private static final MariaDbServer SERVER = MariaDbServer.start();
 
     MariaDbUpgradeIT() {
         super("mariadb");
@@ -15,6 +15,12 @@ class MariaDbUpgradeIT extends UpgradeContract {
 
     @Override
     DataSource emptyDatabase() {
-        return server.dataSource();
+        SERVER.reset();
+        return SERVER.owner();
+    }
+
+    @Override
+    DataSource as(String... roles) {
+        return SERVER.as(roles);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 class MySqlUpgradeIT extends UpgradeContract {
 
     @AutoClose
-    private final MySqlServer server = MySqlServer.start();
+    private static final MySqlServer SERVER = MySqlServer.start();
 
     MySqlUpgradeIT() {
         super("mysql");
@@ -21,6 +21,12 @@ class MySqlUpgradeIT extends UpgradeContract {
 
     @Override
     DataSource emptyDatabase() {
-        return server.dataSource();
+        SERVER.reset();
+        return SERVER.owner();
+    }
+
+    @Override
+    DataSource as(String... roles) {
+        return SERVER.as(roles);
     }
 }

@@ -1,35 +1,37 @@
 package org.eeoutbox.jpa.upgrade;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.DatabaseServer;
+import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 
 class PostgreSqlUpgradeIT extends UpgradeContract {
 
     @AutoClose
-    private static EmbeddedPostgres postgres;
+    private static final PostgreSqlServer SERVER = PostgreSqlServer.start();
 
     PostgreSqlUpgradeIT() {
         super("postgresql");
     }
 
-    @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    @Override
+    DataSource emptyDatabase() {
+        SERVER.reset();
+        return SERVER.owner();
     }
 
     @Override
-    DataSource emptyDatabase() throws SQLException {
-        DataSource source = postgres.getPostgresDatabase();
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+    DataSource as(String... roles) {
+        return SERVER.as(roles);
+    }
+
+    /** The dated partitions belong to the relay's user, who has created them. */
+    @Override
+    void grantRoles() {
+        super.grantRoles();
+        String dated = "SELECT tablename FROM pg_tables WHERE tablename ~ '^outbox_published_p[0-9]'";
+        for (String partition : DatabaseServer.strings(SERVER.superuser(), dated)) {
+            DatabaseServer.execute(SERVER.superuser(), "ALTER TABLE " + partition + " OWNER TO user_relay");
         }
-        return source;
     }
 }

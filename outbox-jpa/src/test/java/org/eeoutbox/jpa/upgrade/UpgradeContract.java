@@ -113,7 +113,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
         publish(FLOORS);
         Duration week = Duration.ofDays(7);
         RetentionPeriods periods = new RetentionPeriods(week, week, week, Optional.of(Duration.ofDays(1)));
-        new Retention(database, schema, periods, List.of(), System::nanoTime).run();
+        new Retention(as("outbox_relay"), schema, periods, List.of(), System::nanoTime).run();
         assertThat(count("aggregate"))
                 .as("restarted and started, which were not marked as idle")
                 .isEqualTo(2);
@@ -123,7 +123,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
                     .type("new")
                     .channel("floors")
                     .build();
-            DirectCapture.append(connection, schema, SHARDS, message);
+            DirectCapture.append(application, schema, SHARDS, message);
         }
         long first = released.restartedAt().orElseThrow();
         assertThat(byAggregate(publish(FLOORS)))
@@ -142,7 +142,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
         assertBacklogIsPublished();
         assertThat(operations.restartSequences(INTENT).done()).isTrue();
         DirectCapture.append(
-                connection,
+                application,
                 schema,
                 SHARDS,
                 OutboxMessage.about("order", "history")
@@ -173,7 +173,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
         restore(upgrade);
         for (String id : List.of("pending", "retry", "history", "held", TEXT)) {
             DirectCapture.append(
-                    connection,
+                    application,
                     schema,
                     SHARDS,
                     OutboxMessage.about("order", id)
@@ -320,7 +320,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     private String receive(ReceivedEvent event) {
-        return DirectInbox.receive(connection, schema, "billing", event);
+        return DirectInbox.receive(application, schema, "billing", event);
     }
 
     private static ReceivedEvent own(String source, int sequence) {

@@ -43,6 +43,7 @@ abstract class UpgradedTables {
     final String product;
     DataSource database;
     Connection connection;
+    Connection application;
     Schema schema;
     OutboxStore store;
     OutboxOperations operations;
@@ -51,7 +52,18 @@ abstract class UpgradedTables {
         this.product = product;
     }
 
+    /** Connects as the schema's owner. */
     abstract DataSource emptyDatabase() throws SQLException;
+
+    /** Connects with roles of roles.sql, if the database has them. */
+    DataSource as(String... roles) {
+        return database;
+    }
+
+    /** Sets up the restored tables as the release has left them in production. */
+    void grantRoles() {
+        as("outbox_relay");
+    }
 
     /** The data of a release, on its own schema version or migrated to the latest. */
     record Upgrade(Release release, boolean migrated) {}
@@ -60,6 +72,8 @@ abstract class UpgradedTables {
         database = emptyDatabase();
         connection = database.getConnection();
         data.restore(connection);
+        grantRoles();
+        application = as("outbox_application").getConnection();
         open(upgrade.migrated() ? Schema.Mode.CREATE : Schema.Mode.VALIDATE);
         Scripts scripts = new Scripts(schema.dialect(), TableNames.DEFAULT);
         assertThat(scripts.installed(connection))
@@ -67,14 +81,18 @@ abstract class UpgradedTables {
     }
 
     void open(Schema.Mode mode) {
-        schema = new Schema(database, mode, TableNames.DEFAULT);
-        store = new JdbcOutboxStore(database, schema, SHARDS, true);
-        operations = new OperationsDatabase(database, schema).as("operator");
+        if (mode == Schema.Mode.CREATE) {
+            new Schema(database, mode, TableNames.DEFAULT).dialect();
+        }
+        schema = new Schema(as("outbox_application"), Schema.Mode.VALIDATE, TableNames.DEFAULT);
+        store = new JdbcOutboxStore(as("outbox_relay"), schema, SHARDS, true);
+        operations = new OperationsDatabase(as("outbox_operator", "outbox_eraser"), schema).as("operator");
     }
 
     @AfterEach
     void disconnect() throws SQLException {
         connection.close();
+        application.close();
     }
 
     /** Claims and acks, as a relay does, until no shard has work. */
@@ -118,7 +136,7 @@ abstract class UpgradedTables {
         List<OutboxEvent> archived = new ArrayList<>();
         PublishedArchive archive = events -> events.forEach(published -> archived.add(published.event()));
         new Retention(
-                        database,
+                        as("outbox_relay"),
                         schema,
                         new RetentionPeriods(period, period, period),
                         List.of(archive),
