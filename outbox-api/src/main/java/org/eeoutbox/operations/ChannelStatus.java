@@ -11,11 +11,12 @@ import org.jspecify.annotations.NullMarked;
  * @param state the first state that applies
  * @param reason the state explained in English; not for parsing
  * @param pending events that are ready to publish
- * @param waiting events that wait for a retry, a time or another event
+ * @param waiting events that wait for a retry, a time or another event, or have waited and are due
  * @param quarantined quarantined events
  * @param blocked blocked aggregates
- * @param oldest the oldest of the pending events that are next in their shards; empty if none is pending
- * @param lag the time since {@code oldest} occurred; zero if none is pending
+ * @param oldest of the pending and the due events that are next in their shards, the one that has been ready for
+ *     longest; empty if there is none
+ * @param lag the time since {@code oldest} occurred, or became due if it had to wait; zero if there is none
  */
 @NullMarked
 public record ChannelStatus(

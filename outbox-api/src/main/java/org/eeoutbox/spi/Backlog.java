@@ -9,8 +9,8 @@ import java.util.Set;
 public interface Backlog {
 
     /**
-     * Looks at the tables: one round trip to the database, no lock, and a number of rows that does not grow with the
-     * tables. On a connection of its own, outside any JTA transaction.
+     * Looks at the tables: no lock, a number of rows that does not grow with the tables, and a cost that is
+     * linear in the number of channels. On a connection of its own, outside any JTA transaction.
      *
      * @param channels the channels to look at
      * @return what stands where, one entry for each of the channels
@@ -21,9 +21,9 @@ public interface Backlog {
     /**
      * What stands in the tables of one channel, of all nodes together.
      *
-     * @param pending events that may leave now; where they are many, an estimate
-     * @param oldestAge since when the first of those waits: the database's time now minus the event's {@code occurredAt};
-     *     empty if there is none
+     * @param pending events that may leave now, including waiting ones that are due; where they are many, an estimate
+     * @param oldestAge since when the first of those waits: the database's time now minus the event's {@code occurredAt},
+     *     or minus the due time of one that had to wait; empty if there is none
      * @param waiting events that may not leave yet; counted up to a limit
      * @param blocked aggregates whose next event cannot follow; counted up to a limit
      * @param quarantined events that were given up; counted up to a limit

@@ -15,7 +15,8 @@ import org.eeoutbox.internal.payload.SharedPayload;
  *
  * <p>{@code partitionkey} is a documented extension. {@code sequence} is a decimal number per aggregate and channel,
  * unlike the extension of that name, which is ordered as text per source. {@code previoussequence}, {@code channel},
- * {@code aggregatetype} and {@code schemaversion} are the outbox's own. The application's
+ * {@code aggregatetype}, {@code schemaversion} and {@code availableat}, the due time of a scheduled event, are the outbox's
+ * own. The application's
  * {@linkplain OutboxMessage#extensions extensions} are included.
  */
 public final class CloudEventAttributes {
@@ -89,6 +90,9 @@ public final class CloudEventAttributes {
         to.accept("schemaversion", Integer.toString(message.version()));
         to.accept("partitionkey", message.aggregateId());
         message.extensions().forEach(to);
+        message.availableAt()
+                .filter(due -> !message.extensions().containsKey("availableat"))
+                .ifPresent(due -> to.accept("availableat", due.toString()));
         event.sequence().ifPresent(sequence -> {
             to.accept("channel", event.channel());
             to.accept("sequence", Long.toString(sequence));

@@ -14,6 +14,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxConfigurationException;
@@ -139,7 +140,8 @@ public abstract class RelayTimer {
         ManagedThreads managed = new ManagedThreads(threads, contexts);
         AdaptiveThrottle throttle = new AdaptiveThrottle(System::nanoTime);
         PoolProbe pool = new PoolProbe(
-                () -> store.pending(channels.channels()),
+                // With channels, a long poll would look like an exhausted pool.
+                () -> store.pending(Set.of()),
                 probe -> managed.newThread(probe).start(),
                 System::nanoTime,
                 POOL_TIMEOUT);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -115,7 +116,8 @@ class Watch implements RelayStatus {
         ChannelStates states = new ChannelStates(channels, System::nanoTime);
         Instance<Backlog> tables = beans.select(Backlog.class);
         BacklogView view = tables.isResolvable() ? new BacklogView(tables.get(), channels, System::nanoTime) : null;
-        backlog = view == null ? null : new BacklogFeedback(view, throttle, channels, states::isDead);
+        Executor background = work -> threads.newThread(work).start();
+        backlog = view == null ? null : new BacklogFeedback(view, throttle, channels, states::isDead, background);
         Vitals.Surroundings surroundings = new Vitals.Surroundings(
                 System::nanoTime, threads, channel -> extension.bound(channel).probe(), settings.heartbeat());
         Vitals now = new Vitals(

@@ -2,15 +2,22 @@ package org.eeoutbox.relay.engine;
 
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
- * Whose events leave one after the other: an aggregate's, or an unordered event by itself. The copies that an operator
- * sends once more stand in nobody's way, and keep their order among themselves.
+ * Whose events leave one after the other: an aggregate's, or an unordered event by itself. An aggregate's replayed events
+ * and its scheduled ones stand in nobody's way, and keep their order among themselves.
  *
- * @param event its id if it is unordered; else {@code null}, as the others are for that
+ * @param event its id if it is by itself; else {@code null}, as the others are for that
  */
-record Chain(UUID event, boolean replay, String aggregateType, String aggregateId) {
+record Chain(UUID event, Kind kind, String aggregateType, String aggregateId) {
+
+    enum Kind {
+        SEQUENCED,
+        REPLAYED,
+        SCHEDULED
+    }
 
     boolean isOfOne() {
         return event != null;
@@ -18,12 +25,16 @@ record Chain(UUID event, boolean replay, String aggregateType, String aggregateI
 
     static Chain of(Claimed claimed) {
         OutboxEvent event = claimed.event();
-        return event.sequence().isEmpty()
-                ? new Chain(event.id(), false, null, null)
-                : new Chain(
-                        null,
-                        claimed.isReplay(),
-                        event.message().aggregateType(),
-                        event.message().aggregateId());
+        OutboxMessage message = event.message();
+        if (event.sequence().isPresent()) {
+            return of(claimed.isReplay() ? Kind.REPLAYED : Kind.SEQUENCED, message);
+        }
+        return message.availableAt().isPresent()
+                ? of(Kind.SCHEDULED, message)
+                : new Chain(event.id(), null, null, null);
+    }
+
+    private static Chain of(Kind kind, OutboxMessage message) {
+        return new Chain(null, kind, message.aggregateType(), message.aggregateId());
     }
 }

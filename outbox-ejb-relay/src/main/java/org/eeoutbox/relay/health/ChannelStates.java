@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
@@ -81,8 +82,8 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void looked(Set<ShardId> pending) {
-        states.forEach((channel, state) -> state.hasWork =
-                pending.stream().anyMatch(shard -> shard.channel().equals(channel)));
+        Set<String> withWork = pending.stream().map(ShardId::channel).collect(Collectors.toSet());
+        states.forEach((channel, state) -> state.hasWork = withWork.contains(channel));
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Backlog.Standing;
 
 /**
- * What stands in the tables, as seen some ten seconds ago. Whoever asks never waits for the database: the heartbeat looks,
+ * What stands in the tables, as seen some ten seconds ago. Whoever asks never waits for the database: a background thread looks,
  * at most once in ten seconds and for a twentieth of the time, while somebody asks. Gauges are refreshed once a minute
  * even if nobody does, since a scrape may come at any time. Safe for use by several threads.
  */
@@ -98,17 +98,20 @@ public final class BacklogView {
                         now.paused()));
     }
 
-    /** Looks, if it is time. To be called about once a second, by one thread at a time. Throws nothing. Returns whether
-     * there is a new reading. */
-    public boolean look() {
+    /** Whether {@link #look} would read the tables now. Not to be called while it does. */
+    public boolean isDue() {
         long now = clock.getAsLong();
         boolean wanted = asked && now - askedAt <= INTEREST_NANOS;
-        if (!wanted && !exported) {
+        return (wanted || exported)
+                && (!looked || now - lookedAt >= (wanted || sight.now().isEmpty() ? pause : LONGEST_PAUSE_NANOS));
+    }
+
+    /** Looks, if it is time. To be called by one thread at a time. Throws nothing. Returns whether there is a new reading. */
+    public boolean look() {
+        if (!isDue()) {
             return false;
         }
-        if (looked && now - lookedAt < (wanted || sight.now().isEmpty() ? pause : LONGEST_PAUSE_NANOS)) {
-            return false;
-        }
+        long now = clock.getAsLong();
         looked = true;
         lookedAt = now;
         pause = PERIOD_NANOS;

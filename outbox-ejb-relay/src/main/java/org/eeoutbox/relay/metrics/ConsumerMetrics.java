@@ -3,7 +3,9 @@ package org.eeoutbox.relay.metrics;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,14 +90,23 @@ public final class ConsumerMetrics implements CallObserver {
         };
     }
 
-    /** An outbox's unordered event may have been delayed on purpose. Clocks differ, so the lag is at least zero. */
+    /** Clocks differ, so the lag is at least zero. */
     private Optional<Duration> lag(EventMetadata event) {
-        if (event.attribute("schemaversion").isPresent()
-                && event.attribute("sequence").isEmpty()) {
-            return Optional.empty();
-        }
-        return event.time()
+        return dueTime(event)
                 .map(time -> Duration.between(time, clock.instant()))
                 .map(lag -> lag.isNegative() ? Duration.ZERO : lag);
+    }
+
+    /** An outbox's unordered event that names no due time may have been delayed all the same, and then been retried. */
+    private static Optional<Instant> dueTime(EventMetadata event) {
+        if (event.attribute("schemaversion").isEmpty()
+                || event.attribute("sequence").isPresent()) {
+            return event.time();
+        }
+        try {
+            return event.attribute("availableat").map(Instant::parse);
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 }

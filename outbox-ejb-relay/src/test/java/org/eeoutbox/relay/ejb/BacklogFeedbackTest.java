@@ -2,7 +2,9 @@ package org.eeoutbox.relay.ejb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +34,8 @@ class BacklogFeedbackTest {
 
     private final AdaptiveThrottle throttle = new AdaptiveThrottle(() -> now);
     private final BacklogView view = new BacklogView(channels -> read(), CHANNELS, () -> now);
-    private final BacklogFeedback feedback = new BacklogFeedback(view, throttle, CHANNELS, unavailable::contains);
+    private final BacklogFeedback feedback =
+            new BacklogFeedback(view, throttle, CHANNELS, unavailable::contains, Runnable::run);
 
     @Test
     void aGrowingBacklogRaisesTheLimit() {
@@ -73,6 +76,29 @@ class BacklogFeedbackTest {
         assertThat(view.of("orders")).isEmpty();
         feedback.refresh();
         assertThat(view.of("orders")).isPresent();
+    }
+
+    @Test
+    void theHeartbeatNeverWaitsForAReadingAndStartsOneAtATime() {
+        List<Runnable> background = new ArrayList<>();
+        BacklogFeedback slow = new BacklogFeedback(view, throttle, CHANNELS, unavailable::contains, background::add);
+        assertThat(view.of("orders")).isEmpty();
+
+        for (int beat = 0; beat < 30; beat++) {
+            now += 1_000_000_000;
+            slow.refresh();
+        }
+        assertThat(readings).isZero();
+        assertThat(background).hasSize(1);
+
+        background.remove(0).run();
+        slow.refresh();
+        assertThat(view.of("orders")).isPresent();
+        assertThat(background).isEmpty();
+
+        now += 10_000_000_000L;
+        slow.refresh();
+        assertThat(background).hasSize(1);
     }
 
     private void assertTheLimitStaysLow() {

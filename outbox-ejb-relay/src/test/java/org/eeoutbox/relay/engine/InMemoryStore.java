@@ -112,6 +112,21 @@ final class InMemoryStore implements OutboxStore, Backlog {
         return event;
     }
 
+    /** A scheduled event that has just been released. */
+    synchronized OutboxEvent appendOverdue(ShardId shard, String aggregate) {
+        OutboxEvent plain = append(shard, aggregate, false);
+        OutboxEvent event = new OutboxEvent(
+                plain.id(),
+                plain.message().toBuilder().availableAt(Instant.EPOCH).build(),
+                plain.sequence(),
+                plain.previousSequence(),
+                plain.occurredAt(),
+                plain.shard(),
+                plain.position());
+        events(shard).put(position, new Row(event, 0, Optional.empty(), false, false));
+        return event;
+    }
+
     synchronized OutboxEvent append(ShardId shard, String aggregate) {
         return append(shard, aggregate, true);
     }

@@ -54,6 +54,22 @@ class RelayOrderTest extends RelayFixture {
     }
 
     @Test
+    void sendsTheScheduledEventsOfOneAggregateOneAfterTheOtherAndBesideItsOtherEvents() {
+        OutboxEvent earlier = store.appendOverdue(SHARD, "a");
+        OutboxEvent later = store.appendOverdue(SHARD, "a");
+        OutboxEvent ordered = store.append(SHARD, "a");
+        OutboxEvent other = store.appendOverdue(SHARD, "b");
+        Broker broker = new Broker();
+        started(broker, CONFIG).wake(Set.of(SHARD));
+
+        eventually().until(() -> broker.handedOver().contains(other));
+        assertThat(broker.handedOver()).containsExactly(earlier, ordered, other);
+
+        broker.confirm(earlier);
+        eventually().until(() -> broker.handedOver().contains(later));
+    }
+
+    @Test
     void followsAFullBatchAtOnceByTheNext() {
         for (int i = 0; i < 95; i++) {
             store.append(SHARD, "a" + i % 7);

@@ -50,7 +50,11 @@ class ConsumerMetricsTest {
             () -> Instant.EPOCH.plusSeconds(3));
 
     private void call(Throwable failure) {
-        Envelope event = new Envelope(EventMetadata.of(Map.of("time", Instant.EPOCH.toString()), Map.of()), null);
+        call(Map.of("time", Instant.EPOCH.toString()), failure);
+    }
+
+    private void call(Map<String, String> attributes, Throwable failure) {
+        Envelope event = new Envelope(EventMetadata.of(attributes, Map.of()), null);
         var ending = metrics.started(new Call("orders", "billing", "Billing.on", event, null));
         now.addAndGet(7);
         ending.ended(failure);
@@ -65,6 +69,15 @@ class ConsumerMetricsTest {
         assertThat(metrics.isFailing("billing")).isFalse();
         assertThat(recorded)
                 .isEqualTo(Map.of(Metric.CALL_TIME, List.of(7L, 7L), Metric.CONSUMER_LAG, List.of(3_000_000_000L)));
+    }
+
+    @Test
+    void aScheduledEventLagsFromItsDueTime() {
+        for (String due : List.of(Instant.EPOCH.plusSeconds(2).toString(), "not a time")) {
+            call(Map.of("time", Instant.EPOCH.toString(), "schemaversion", "1", "availableat", due), null);
+        }
+
+        assertThat(recorded.get(Metric.CONSUMER_LAG)).containsExactly(1_000_000_000L);
     }
 
     @Test

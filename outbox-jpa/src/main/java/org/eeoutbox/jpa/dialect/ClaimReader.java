@@ -19,13 +19,9 @@ public class ClaimReader {
     /** The shard of scheduled events, which no relay claims. */
     public static final int SCHEDULED = -1;
 
-    /** The start of a test for events in shard {@code s}; takes further conditions and a closing bracket. */
-    protected static final String HAS_EVENTS =
-            "EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = s.channel AND e.shard = s.shard";
+    /** The range of {@link #anyRow} for shard {@code s}. */
+    public static final String OF_SHARD = "x.channel = s.channel AND x.shard = s.shard";
 
-    protected static final String HAS_DUE = "EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = s.channel"
-            + " AND w.shard = s.shard AND w.available_at <= CURRENT_TIMESTAMP)";
-    protected static final String SHARDS = " FROM outbox_shard s JOIN outbox_channel c ON c.channel = s.channel";
     protected static final String ACTIVE = "c.paused_since IS NULL AND " + Publisher.RELAY.condition();
 
     /** What follows the select list of {@link #lock}; parameters: channel, shard. */
@@ -43,6 +39,17 @@ public class ClaimReader {
 
     /** Rows in claim order, and whether the shard should be claimed again for others. */
     public record Page<T>(List<T> rows, boolean more) {}
+
+    /** An index that begins with the channel. */
+    public record Index(String table, String name, String columns) {
+
+        public static final Index EVENTS = new Index("outbox_event", "outbox_event_claim", "channel, shard, position");
+        public static final Index DUE =
+                new Index("outbox_waiting", "outbox_waiting_due", "channel, shard, available_at, position");
+        public static final Index BLOCKED = new Index("outbox_blocked", "outbox_blocked_shard", "channel, shard");
+        public static final Index QUARANTINE = new Index(
+                "outbox_quarantine", "outbox_quarantine_aggregate", "channel, aggregatetype, aggregateid, position");
+    }
 
     /** A table that claims read; {@code extra} follows the event's columns. */
     public record Source(String table, String condition, String order, String extra) {
@@ -67,40 +74,47 @@ public class ClaimReader {
 
     /** The shards that have work, by one statement. {@link #SCHEDULED} is among them if it has due events. */
     public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
-        Where where = Where.in("s.channel", channels);
+        Where ofShards = Where.in("s.channel", channels);
+        Where ofChannels = Where.in("c.channel", channels);
         return sql.list(
                 row -> new ShardId(row.getString(1), row.getInt(2)),
-                "SELECT s.channel, s.shard" + SHARDS + where.text() + " AND " + ACTIVE + " AND (" + HAS_EVENTS + ") OR "
-                        + HAS_DUE + ")" + (" UNION ALL " + dueScheduled(sql, "")).repeat(channels.size()),
-                withProbes(channels, where.parameters()));
+                "SELECT s.channel, s.shard FROM outbox_shard s JOIN outbox_channel c ON c.channel = s.channel"
+                        + ofShards.text() + " AND " + ACTIVE + " AND (" + anyRow(Index.EVENTS, OF_SHARD) + " OR "
+                        + hasDue() + ") UNION ALL SELECT c.channel, " + SCHEDULED + " FROM outbox_channel c"
+                        + ofChannels.text() + " AND " + ACTIVE + " AND " + hasDueScheduled(),
+                Stream.concat(channels.stream(), channels.stream()).toArray());
+    }
+
+    /** A condition for a waiting event that is due in shard {@code s}. */
+    protected final String hasDue() {
+        return hasDue("s.channel", "s.shard");
+    }
+
+    /** A condition for a scheduled event that is due in channel {@code c}. */
+    public final String hasDueScheduled() {
+        return hasDue("c.channel", Integer.toString(SCHEDULED));
+    }
+
+    private String hasDue(String channel, String shard) {
+        return anyRow(
+                Index.DUE,
+                "x.channel = " + channel + " AND x.shard = " + shard + " AND x.available_at <= CURRENT_TIMESTAMP");
     }
 
     /**
-     * A query for a channel and {@link #SCHEDULED}, if that has due events. Both parameters are the channel, because any planner
-     * makes a range of constants.
-     *
-     * @param more further columns, each after a comma
+     * A condition for a row {@code x} in a range of an index, at the cost of one probe. With EXISTS, a planner scans the table
+     * if its statistics promise an early match, as they do for every shard when one shard has all rows.
      */
-    public static String dueScheduled(Sql sql, String more) {
-        return "SELECT channel, " + SCHEDULED + more
-                + " FROM outbox_channel WHERE channel = ? AND paused_since IS NULL AND"
-                + " (SELECT available_at FROM outbox_waiting WHERE channel = ? AND shard = " + SCHEDULED
-                + " AND available_at <= CURRENT_TIMESTAMP ORDER BY channel, shard, available_at"
-                + sql.syntax().limit(1)
-                + ") IS NOT NULL";
-    }
-
-    /** Adds the parameters of one {@link #dueScheduled} per channel. */
-    protected static Object[] withProbes(Set<String> channels, Object... parameters) {
-        return Stream.concat(Stream.of(parameters), channels.stream().flatMap(channel -> Stream.of(channel, channel)))
-                .toArray();
+    public String anyRow(Index index, String range) {
+        return "(SELECT 1 FROM " + index.table() + " x WHERE " + range + " ORDER BY " + index.columns()
+                + " LIMIT 1) IS NOT NULL";
     }
 
     /** Locks a shard without waiting; empty if it is taken, paused or published externally. */
     public Optional<Lock> lock(Sql sql, ShardId shard, Duration maxHold) throws SQLException {
         return sql.first(
                 row -> new Lock(shard, row.getLong(1), row.getBoolean(2)),
-                "SELECT s.blocked, " + HAS_DUE + ACTIVE_SHARD + " FOR UPDATE SKIP LOCKED",
+                "SELECT s.blocked, " + hasDue() + ACTIVE_SHARD + " FOR UPDATE SKIP LOCKED",
                 shard.channel(),
                 shard.shard());
     }

@@ -20,6 +20,11 @@ public interface RetentionDialect {
     interface Runner {
         <T> T run(LocalTransaction.Work<T> work) throws SQLException;
 
+        /** Runs queries that need no transaction, and saves the statements of one. */
+        default <T> T read(LocalTransaction.Work<T> queries) throws SQLException {
+            return run(queries);
+        }
+
         /** Runs on one node at a time; empty if another node is at work. */
         <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException;
     }

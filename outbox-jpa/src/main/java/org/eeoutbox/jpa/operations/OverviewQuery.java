@@ -71,16 +71,35 @@ record OverviewQuery(Sql sql, Instant now) {
         Count blocked = Scans.count(sql, held + UNHEALTHY + " ORDER BY shard", channel);
         Optional<EventInfo> oldest = oldest(channel);
         // A node's clock may be ahead of the database's.
-        Duration lag = oldest.map(event -> Duration.between(event.occurredAt(), now))
+        Duration lag = oldest.map(event -> Duration.between(readySince(event), now))
                 .filter(age -> !age.isNegative())
                 .orElse(Duration.ZERO);
-        Verdict verdict = verdict(channel, registration, lag, quarantined, blocked);
+        Verdict verdict =
+                verdict(channel, registration, oldest.flatMap(event -> lateness(event, lag)), quarantined, blocked);
         return new ChannelStatus(
                 channel, verdict.state(), verdict.reason(), pending, waiting, quarantined, blocked, oldest, lag);
     }
 
+    private static Instant readySince(EventInfo event) {
+        return event.waiting().flatMap(EventInfo.Waiting::until).orElse(event.occurredAt());
+    }
+
+    private static Optional<String> lateness(EventInfo oldest, Duration lag) {
+        if (lag.compareTo(MAX_LAG) <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                oldest.waiting().isPresent()
+                        ? "A waiting event is " + lag.toSeconds() + " s overdue."
+                        : "The oldest pending event is " + lag.toSeconds() + " s old.");
+    }
+
     private Verdict verdict(
-            String channel, @Nullable Registration registration, Duration lag, Count quarantined, Count blocked)
+            String channel,
+            @Nullable Registration registration,
+            Optional<String> lateness,
+            Count quarantined,
+            Count blocked)
             throws SQLException {
         if (registration == null) {
             return new Verdict(State.UNSERVED, "No relay has registered this channel.");
@@ -91,11 +110,8 @@ record OverviewQuery(Sql sql, Instant now) {
         if (registration.external()) {
             return new Verdict(State.EXTERNAL, "An external reader publishes this channel.");
         }
-        if (lag.compareTo(MAX_LAG) > 0) {
-            return new Verdict(State.LAGGING, "The oldest pending event is " + lag.toSeconds() + " s old.");
-        }
-        if (hasOverdue(channel, registration.shards())) {
-            return new Verdict(State.LAGGING, "Waiting events are more than " + MAX_LAG.toSeconds() + " s overdue.");
+        if (lateness.isPresent()) {
+            return new Verdict(State.LAGGING, lateness.get());
         }
         Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
         String notes = note("Events in slow calls", kinds.get(Failed.RUNNING))
@@ -116,7 +132,7 @@ record OverviewQuery(Sql sql, Instant now) {
         Map<String, Long> kinds = new HashMap<>();
         sql.forEach(
                 row -> kinds.put(row.getString(1), row.getLong(2)),
-                "SELECT error_kind, COUNT(*) FROM (SELECT error_kind FROM " + waitingIn(0, shards)
+                "SELECT error_kind, COUNT(*) FROM (SELECT error_kind FROM " + waitingIn(shards)
                         + " AND available_at >= ?" + sql.syntax().limit(Scans.CAP)
                         + ") w WHERE error_kind IS NOT NULL GROUP BY error_kind",
                 channel,
@@ -124,8 +140,8 @@ record OverviewQuery(Sql sql, Instant now) {
         return kinds;
     }
 
-    private static String waitingIn(int first, int shards) {
-        String all = IntStream.range(first, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
+    private static String waitingIn(int shards) {
+        String all = IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
         return "outbox_waiting WHERE channel = ? AND shard IN (" + all + ")";
     }
 
@@ -140,14 +156,6 @@ record OverviewQuery(Sql sql, Instant now) {
         return "Paused at " + since.truncatedTo(ChronoUnit.SECONDS) + cause.orElse(".");
     }
 
-    private boolean hasOverdue(String channel, int shards) throws SQLException {
-        return sql.exists(
-                "SELECT 1 FROM " + waitingIn(ScheduledEvents.SHARD, shards) + " AND available_at < ?"
-                        + sql.syntax().limit(1),
-                channel,
-                now.minus(MAX_LAG));
-    }
-
     private Optional<EventInfo> oldest(String channel) throws SQLException {
         List<EventInfo> heads = new ArrayList<>();
         for (Optional<Row> head = headAfter(channel, -1);
@@ -155,7 +163,32 @@ record OverviewQuery(Sql sql, Instant now) {
                 head = headAfter(channel, head.get().shard())) {
             heads.add(head.get().info());
         }
-        return heads.stream().min(Comparator.comparing(EventInfo::occurredAt));
+        for (Optional<Integer> shard = waitingShardAfter(channel, ScheduledEvents.SHARD - 1);
+                shard.isPresent();
+                shard = waitingShardAfter(channel, shard.get())) {
+            firstDue(channel, shard.get()).ifPresent(heads::add);
+        }
+        return heads.stream().min(Comparator.comparing(OverviewQuery::readySince));
+    }
+
+    private Optional<Integer> waitingShardAfter(String channel, int shard) throws SQLException {
+        return sql.first(
+                row -> row.getInt(1),
+                "SELECT shard FROM outbox_waiting WHERE channel = ? AND shard > ? ORDER BY channel, shard"
+                        + sql.syntax().limit(1),
+                channel,
+                shard);
+    }
+
+    private Optional<EventInfo> firstDue(String channel, int shard) throws SQLException {
+        return sql.first(
+                row -> Place.WAITING.row(sql, row).info(),
+                Place.WAITING.selectList(sql.syntax()) + " WHERE e.channel = ? AND e.shard = ? AND e.available_at <= ?"
+                        + " ORDER BY e.channel, e.shard, e.available_at, e.position"
+                        + sql.syntax().limit(1),
+                channel,
+                shard,
+                now);
     }
 
     private Optional<Row> headAfter(String channel, int shard) throws SQLException {

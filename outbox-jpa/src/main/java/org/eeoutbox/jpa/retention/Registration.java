@@ -4,9 +4,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
@@ -25,6 +27,9 @@ public final class Registration {
 
     /** Two attempts outlast a frozen node's idle timeout. A node of an earlier release has none. */
     private static final int LOCK_TIMEOUT_SECONDS = 4;
+
+    /** Far below the time after which others take an application for stopped. */
+    private static final Duration RENEWAL = Duration.ofMinutes(10);
 
     private final Application application;
     private final Optional<DataSource> dataSource;
@@ -63,25 +68,66 @@ public final class Registration {
         }
     }
 
+    /** Whether {@link #renew} would change nothing but a time that is recent enough. */
+    boolean isUpToDate(RetentionRules recorded) {
+        Instant recent = recorded.now().minus(RENEWAL);
+        Map<List<Object>, RetentionRule> own = own(recorded);
+        return dataSource.isEmpty()
+                || (obsolete(recorded).isEmpty()
+                        && application.rules(recorded.now()).stream().allMatch(rule -> {
+                            RetentionRule there = own.get(key(rule));
+                            return there != null
+                                    && hasSameSetting(there, rule)
+                                    && there.seenAt().isAfter(recent);
+                        }));
+    }
+
+    /** There are two rules per channel, so those that have not changed are renewed together. */
     private boolean renew(Sql sql) throws SQLException {
         RetentionRules recorded = RetentionRules.read(sql);
-        RetentionRules current = recorded.with(application);
-        List<RetentionRule> own = application.rules(recorded.now());
-        for (RetentionRule rule : own) {
-            RuleTable.write(sql, rule, application.hasTimer());
-        }
-        Optional<RetentionRule> archive = current.archiveOf(application.name());
-        for (RetentionRule rule : recorded.all()) {
-            boolean obsolete = rule.application().equals(application.name())
-                    ? own.stream().noneMatch(kept -> RetentionRules.isSame(kept, rule))
-                    : current.isStale(rule)
-                            && archive.filter(mine -> current.replaces(mine, rule))
-                                    .isPresent();
-            if (obsolete) {
-                RuleTable.withdraw(sql, rule);
+        Map<List<Object>, RetentionRule> own = own(recorded);
+        RuleTable.touch(sql, application.name(), recorded.now());
+        for (RetentionRule rule : application.rules(recorded.now())) {
+            RetentionRule there = own.get(key(rule));
+            if (there == null
+                    || !application.hasTimer()
+                    || !hasSameSetting(there, rule)
+                    || !RuleTable.lapse(there).equals(RuleTable.lapse(rule))) {
+                RuleTable.write(sql, rule, application.hasTimer());
             }
         }
+        for (RetentionRule rule : obsolete(recorded)) {
+            RuleTable.withdraw(sql, rule);
+        }
         return true;
+    }
+
+    private Map<List<Object>, RetentionRule> own(RetentionRules recorded) {
+        return recorded.all().stream()
+                .filter(rule -> rule.application().equals(application.name()))
+                .collect(Collectors.toMap(Registration::key, rule -> rule));
+    }
+
+    private static List<Object> key(RetentionRule rule) {
+        return List.of(rule.kind(), rule.subject());
+    }
+
+    /** An archive's number is its progress. */
+    private static boolean hasSameSetting(RetentionRule recorded, RetentionRule rule) {
+        return rule.kind() == Kind.ARCHIVE || recorded.millis() == rule.millis();
+    }
+
+    private List<RetentionRule> obsolete(RetentionRules recorded) {
+        RetentionRules current = recorded.with(application);
+        List<RetentionRule> own = application.rules(recorded.now());
+        Optional<RetentionRule> archive = current.archiveOf(application.name());
+        return recorded.all().stream()
+                .filter(rule -> rule.application().equals(application.name())
+                        ? own.stream().noneMatch(kept -> RetentionRules.isSame(kept, rule))
+                        : current.isStale(rule)
+                                && archive.filter(mine -> current.replaces(mine, rule))
+                                        .isPresent())
+                .toList();
     }
 
     /** Tells the other applications that this one's archive has the history up to a time. */

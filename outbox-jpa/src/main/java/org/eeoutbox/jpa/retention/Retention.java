@@ -85,9 +85,8 @@ public final class Retention implements Housekeeping {
 
     @Override
     public void run() {
-        registration.renew();
         List<SQLException> failures = new ArrayList<>();
-        attempt(failures, () -> clean(rules(), failures));
+        attempt(failures, () -> clean(renewedRules(), failures));
         raise(failures);
     }
 
@@ -110,18 +109,42 @@ public final class Retention implements Housekeeping {
     }
 
     private RetentionRules rules() throws SQLException {
-        return transactions.run(RetentionRules::read).with(application);
+        return transactions.read(RetentionRules::read).with(application);
+    }
+
+    private RetentionRules renewedRules() throws SQLException {
+        RetentionRules recorded;
+        try {
+            recorded = transactions.read(RetentionRules::read);
+        } catch (SQLException | RuntimeException e) {
+            // The application's data source may work where the relay's does not.
+            registration.renew();
+            throw e;
+        }
+        if (registration.isUpToDate(recorded)) {
+            return recorded.with(application);
+        }
+        registration.renew();
+        return rules();
     }
 
     private void clean(RetentionRules rules, List<SQLException> failures) {
         registration.report(rules);
         Duration inbox = rules.longest(Kind.INBOX);
         Instant audit = rules.now().minus(rules.longest(Kind.AUDIT));
-        attempt(failures, () -> clean("outbox_audit", "at", audit, (sql, table, until) -> {}));
-        attempt(
-                failures,
-                () -> clean("outbox_inbox", "processed_at", rules.now().minus(inbox), (sql, table, until) -> {}));
-        attempt(failures, () -> forgetSequences(inbox));
+        Instant processed = rules.now().minus(inbox);
+        // Later than the keys of the same day, without which a late duplicate could not be told from an inversion.
+        long sequenceDays = inbox.toDays() + 1;
+        OldRows old = OldRows.find(transactions, audit, processed, sequenceDays);
+        if (old.audit()) {
+            attempt(failures, () -> clean("outbox_audit", "at", audit, (sql, table, until) -> {}));
+        }
+        if (old.inbox()) {
+            attempt(failures, () -> clean("outbox_inbox", "processed_at", processed, (sql, table, until) -> {}));
+        }
+        if (old.sequences()) {
+            attempt(failures, () -> forgetSequences(sequenceDays));
+        }
         attempt(failures, () -> cleanHistory(rules));
         counters.ifPresent(expiry -> attempt(failures, () -> inBatches(sql -> expiry.step(sql, rules))));
         try {
@@ -161,7 +184,9 @@ public final class Retention implements Housekeeping {
         Archiving archiving = new Archiving(application, archiveAhead(rules));
         Instant before = rules.historyCutoff(application.name());
         for (String table : history().rotate(rules.longest(Kind.HISTORY), before, archiving::archive)) {
-            clean(table, "published_at", before, archiving::archive);
+            if (OldRows.inHistory(transactions, table, before)) {
+                clean(table, "published_at", before, archiving::archive);
+            }
         }
     }
 
@@ -199,9 +224,8 @@ public final class Retention implements Housekeeping {
         inBatches(sql -> cleanBatch(sql, table, column, before, archiver));
     }
 
-    /** Later than the keys of the same day, without which a late duplicate could not be told from an inversion. */
-    private void forgetSequences(Duration inbox) throws SQLException {
-        inBatches(sql -> schema.dialect().forgetSequences(sql, inbox.toDays() + 1, BATCH) == BATCH);
+    private void forgetSequences(long days) throws SQLException {
+        inBatches(sql -> schema.dialect().forgetSequences(sql, days, BATCH) == BATCH);
     }
 
     /**

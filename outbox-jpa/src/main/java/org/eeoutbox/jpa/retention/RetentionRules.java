@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record RetentionRules(List<RetentionRule> all, Instant now) {
 
-    /** A running application renews its rules every minute. */
+    /** A running application renews its rules at least every ten minutes. */
     private static final Duration STOPPED = Duration.ofHours(1);
 
     /** The recorded rules. */

@@ -102,6 +102,15 @@ public final class RuleTable {
         }
     }
 
+    /** Records that an application is running, in all its rules. */
+    static void touch(Sql sql, String application, Instant now) throws SQLException {
+        sql.update(
+                "UPDATE outbox_inbox_sequence SET sequence_before = ?" + OF_APPLICATION + " AND seen_on >= "
+                        + sql.syntax().today(),
+                now.toEpochMilli(),
+                application);
+    }
+
     /** Lets a rule lapse now; the application's role may not delete it. */
     static void withdraw(Sql sql, RetentionRule rule) throws SQLException {
         sql.update(
@@ -113,7 +122,7 @@ public final class RuleTable {
     }
 
     /** When everything that the application has written so far has expired. An archive may come back at any time. */
-    private static LocalDate lapse(RetentionRule rule) {
+    static LocalDate lapse(RetentionRule rule) {
         if (rule.kind() == Kind.ARCHIVE) {
             return NEVER;
         }

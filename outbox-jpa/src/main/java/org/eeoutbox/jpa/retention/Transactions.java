@@ -1,11 +1,15 @@
 package org.eeoutbox.jpa.retention;
 
+import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.SqlContext;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.store.Schema;
 
@@ -33,6 +37,17 @@ final class Transactions implements RetentionDialect.Runner {
         return run(sql -> schema.dialect().tryLock(sql, mutex, LONGEST_STANDSTILL, LONGEST_WAIT)
                 ? Optional.of(work.in(sql))
                 : Optional.empty());
+    }
+
+    @Override
+    public <T> T read(LocalTransaction.Work<T> queries) throws SQLException {
+        SqlContext context = schema.context(dataSource);
+        try (Connection connection = dataSource.getConnection()) {
+            return queries.in(context.on(connection));
+        } catch (UndeclaredThrowableException e) {
+            // Payara's pools wrap what a broken connection throws.
+            throw SqlErrors.cause(e).orElseThrow(() -> e);
+        }
     }
 
     @Override

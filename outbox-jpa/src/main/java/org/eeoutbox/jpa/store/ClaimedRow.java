@@ -19,7 +19,7 @@ public record ClaimedRow(Sql sql, Dialect dialect, OutboxEvent event) {
         String query = select + "outbox_event WHERE id = ? UNION ALL " + select + "outbox_waiting WHERE id = ?";
         RowReader reader = new RowReader(dialect, new ShardId(event.channel(), event.shard()));
         return sql.list(reader, query, event.id(), event.id()).stream()
-                .anyMatch(row -> row.event().message().equals(event.message()));
+                .anyMatch(row -> EventTable.isSameContent(row.event().message(), event.message()));
     }
 
     /**

@@ -76,6 +76,10 @@ public final class EventTable {
             return Waiting.BLOCKED.equals(reason);
         }
 
+        boolean isDelayed() {
+            return Waiting.DELAYED.equals(reason);
+        }
+
         boolean isResuming() {
             return Waiting.RESUMING.equals(reason);
         }
@@ -131,6 +135,17 @@ public final class EventTable {
         return rows.stream().anyMatch(row -> row.isWaiting() || row.ahead())
                 ? dialect.byIds(sql, events)
                 : dialect.inShard(sql, shard, events);
+    }
+
+    /** Whether two readings of a row have the same content. The due time is no part of it: a row loses that when it is tried. */
+    static boolean isSameContent(OutboxMessage one, OutboxMessage other) {
+        return withoutDueTime(one).equals(withoutDueTime(other));
+    }
+
+    private static OutboxMessage withoutDueTime(OutboxMessage message) {
+        return message.ordered()
+                ? message
+                : message.toBuilder().availableAt(Instant.EPOCH).build();
     }
 
     public static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {

@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.store;
 
+import static java.util.Objects.requireNonNull;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -7,29 +9,43 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.ClaimReader.Index;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.store.BacklogPart.Kind;
 import org.eeoutbox.spi.Backlog;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the tables by one statement that reads, of each shard and of each table, a limited number of rows through an
- * index. A shard with more pending events than that is estimated: positions are dense alike at its beginning and behind.
+ * Reads the backlog in two steps. One statement finds the {@linkplain BacklogPart parts} of the tables that have rows, and
+ * further ones count a limited number of rows in each, through an index. A shard with more pending events than that is
+ * estimated: positions are dense alike at its beginning and behind.
  */
+@NullMarked
 public final class JdbcBacklog implements Backlog {
 
     /** As many pending events of a shard are counted one by one. */
     static final int COUNTED_OF_SHARD = 1_000;
 
-    /** As many waiting events, blocked aggregates and quarantined events of a channel are counted. */
+    /** As many waiting events, blocked aggregates and quarantined events of a channel are counted, and due events of a shard. */
     static final int MOST = 10_000;
+
+    /** The time and memory to plan a statement grow faster than its length. */
+    private static final int PARTS_PER_STATEMENT = 20;
 
     private static final Duration LONG = Duration.ofHours(1);
 
@@ -56,23 +72,85 @@ public final class JdbcBacklog implements Backlog {
         if (channels.isEmpty()) {
             return standings;
         }
-        List<String> names = new ArrayList<>(new TreeSet<>(channels));
-        SqlContext context = schema.context(dataSource);
-        Syntax dialect = context.syntax();
-        Object[] parameters = names.stream()
-                .flatMap(name -> Collections.nCopies(4 + 3 * shards, name).stream())
-                .toArray();
-        List<Count> counts = names.stream().map(name -> new Count()).toList();
-        try (Connection connection = dataSource.getConnection()) {
-            context.on(connection)
-                    .forEach(
-                            row -> counts.get(row.getInt(1)).add(dialect, row), sql(dialect, names.size()), parameters);
-            for (int i = 0; i < names.size(); i++) {
-                standings.put(names.get(i), counts.get(i).standing());
+        Map<String, Count> counts = new TreeMap<>();
+        channels.forEach(channel -> counts.put(channel, new Count()));
+        Syntax syntax = schema.context(dataSource).syntax();
+        List<BacklogPart> parts = survey(counts);
+        for (int from = 0; from < parts.size(); from += PARTS_PER_STATEMENT) {
+            List<BacklogPart> some = parts.subList(from, Math.min(parts.size(), from + PARTS_PER_STATEMENT));
+            query(
+                    row -> {
+                        BacklogPart part = some.get(row.getInt(1));
+                        requireNonNull(counts.get(part.channel())).add(part.kind(), syntax, row);
+                    },
+                    BacklogPart.query(syntax, some),
+                    some.stream()
+                            .flatMap(part -> Collections.nCopies(part.kind().parameters, part.channel()).stream())
+                            .toArray());
+        }
+        counts.forEach((channel, count) -> standings.put(channel, count.standing()));
+        return standings;
+    }
+
+    /** Notes which channels are paused, and returns the parts that have rows. Those that are not registered may have some. */
+    private List<BacklogPart> survey(Map<String, Count> counts) {
+        List<BacklogPart> parts = new ArrayList<>();
+        Set<Map.Entry<String, Integer>> registered = new HashSet<>();
+        query(
+                row -> {
+                    String channel = row.getString(1);
+                    int shard = row.getInt(2);
+                    registered.add(Map.entry(channel, shard));
+                    requireNonNull(counts.get(channel)).paused |= row.getBoolean(5);
+                    if (row.getBoolean(3)) {
+                        parts.add(new BacklogPart(firstKind(shard), channel, shard));
+                    }
+                    if (row.getBoolean(4)) {
+                        parts.add(new BacklogPart(Kind.WAITING, channel, shard));
+                    }
+                },
+                surveyQuery(counts.keySet()),
+                Stream.concat(counts.keySet().stream(), counts.keySet().stream())
+                        .toArray());
+        for (String channel : counts.keySet()) {
+            for (int shard = ScheduledEvents.SHARD; shard < shards; shard++) {
+                if (!registered.contains(Map.entry(channel, shard))) {
+                    parts.add(new BacklogPart(firstKind(shard), channel, shard));
+                    parts.add(new BacklogPart(Kind.WAITING, channel, shard));
+                }
             }
-            return standings;
+        }
+        return parts;
+    }
+
+    /** The shard of scheduled events has no pending ones, so its row stands for what belongs to the whole channel. */
+    private static Kind firstKind(int shard) {
+        return shard == ScheduledEvents.SHARD ? Kind.FAILED : Kind.PENDING;
+    }
+
+    private String surveyQuery(Set<String> channels) {
+        Syntax syntax = schema.dialect();
+        ClaimReader reader = schema.dialect().newClaimReader();
+        String ofChannel = "x.channel = c.channel";
+        return "SELECT c.channel, " + ScheduledEvents.SHARD + ", "
+                + syntax.asValue(
+                        reader.anyRow(Index.BLOCKED, ofChannel) + " OR " + reader.anyRow(Index.QUARANTINE, ofChannel))
+                + ", " + syntax.asValue(reader.anyRow(Index.DUE, ofChannel + " AND x.shard = " + ScheduledEvents.SHARD))
+                + ", " + syntax.asValue("c.paused_since IS NOT NULL") + " FROM outbox_channel c"
+                + Where.in("c.channel", channels).text() + " UNION ALL SELECT s.channel, s.shard, "
+                + syntax.asValue(reader.anyRow(Index.EVENTS, ClaimReader.OF_SHARD)) + ", "
+                + syntax.asValue(reader.anyRow(Index.DUE, ClaimReader.OF_SHARD)) + ", " + syntax.literal(false)
+                + " FROM outbox_shard s" + Where.in("s.channel", channels).text();
+    }
+
+    /** Each statement takes its own connection, so that polls get their turn even in a pool of one. */
+    private void query(Sql.RowHandler handler, String text, Object... parameters) {
+        SqlContext context = schema.context();
+        try (Connection connection = dataSource.getConnection()) {
+            context.on(connection).forEach(handler, text, parameters);
         } catch (SQLException e) {
-            throw failed(e);
+            throw new OutboxStoreException(
+                    "The backlog could not be read (SQLState " + e.getSQLState() + "): " + e.getMessage(), e);
         }
     }
 
@@ -82,53 +160,14 @@ public final class JdbcBacklog implements Backlog {
      */
     Set<String> deserted(Set<String> served) {
         Set<String> others = new TreeSet<>();
-        SqlContext context = schema.context();
-        try (Connection connection = dataSource.getConnection()) {
-            others.addAll(context.on(connection).strings("SELECT channel FROM outbox_channel"));
-        } catch (SQLException e) {
-            throw failed(e);
-        }
+        query(row -> others.add(row.getString(1)), "SELECT channel FROM outbox_channel");
         others.removeAll(served);
-        Map<String, Standing> standings = read(others);
-        others.removeIf(channel ->
-                standings.get(channel).oldestAge().orElse(Duration.ZERO).compareTo(LONG) < 0);
-        return others;
-    }
-
-    private static OutboxStoreException failed(SQLException e) {
-        return new OutboxStoreException(
-                "The backlog could not be read (SQLState " + e.getSQLState() + "): " + e.getMessage(), e);
-    }
-
-    /**
-     * Rows of two kinds: what is known of a channel, and what is known of one of its shards. The order is that of an
-     * index, so that a database which knows its tables need not collect all rows of a channel before it counts.
-     */
-    String sql(Syntax dialect, int channels) {
-        List<String> parts = new ArrayList<>();
-        for (int channel = 0; channel < channels; channel++) {
-            parts.add(dialect.selectValues(channel + " AS c, -1 AS s,"
-                    + " (SELECT COUNT(*) FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL) AS a, "
-                    + count(dialect, "outbox_waiting", "available_at", "shard, available_at", "") + " AS b, "
-                    + count(dialect, "outbox_blocked", "held", "shard", " WHERE " + dialect.asCondition("held"))
-                    + " AS d, "
-                    + count(dialect, "outbox_quarantine", "position", "aggregatetype, aggregateid, position", "")
-                    + " AS e, "
-                    + "CURRENT_TIMESTAMP AS t"));
-            for (int shard = 0; shard < shards; shard++) {
-                String of = " FROM outbox_event WHERE channel = ? AND shard = " + shard;
-                String first = " ORDER BY position";
-                parts.add("SELECT " + channel + ", " + shard + ", COUNT(*), MIN(position), MAX(position),"
-                        + " (SELECT MAX(position)" + of + "), (SELECT occurred_at" + of + first + dialect.limit(1) + ")"
-                        + " FROM (SELECT position" + of + first + dialect.limit(COUNTED_OF_SHARD) + ") f");
+        read(others).forEach((channel, standing) -> {
+            if (standing.oldestAge().orElse(Duration.ZERO).compareTo(LONG) < 0) {
+                others.remove(channel);
             }
-        }
-        return String.join(" UNION ALL ", parts);
-    }
-
-    private static String count(Syntax dialect, String table, String columns, String order, String condition) {
-        return "(SELECT COUNT(*) FROM (SELECT " + columns + " FROM " + table + " WHERE channel = ? ORDER BY " + order
-                + dialect.limit(MOST) + ") n" + condition + ")";
+        });
+        return others;
     }
 
     /** What is known of one channel so far. */
@@ -139,22 +178,25 @@ public final class JdbcBacklog implements Backlog {
         private long blocked;
         private long quarantined;
         private boolean paused;
-        private Instant first;
-        private Instant now;
+        private @Nullable Duration age;
 
-        void add(Syntax dialect, ResultSet row) throws SQLException {
-            if (row.getInt(2) < 0) {
-                paused = row.getLong(3) > 0;
-                waiting = row.getLong(4);
-                blocked = row.getLong(5);
-                quarantined = row.getLong(6);
-                now = dialect.instant(row, 7);
-                return;
+        void add(Kind kind, Syntax syntax, ResultSet row) throws SQLException {
+            switch (kind) {
+                case PENDING -> pending += pending(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5));
+                case WAITING -> {
+                    pending += row.getLong(2);
+                    waiting += row.getLong(3) + row.getLong(4);
+                }
+                case FAILED -> {
+                    blocked = row.getLong(2);
+                    quarantined = row.getLong(3);
+                }
             }
-            pending += pending(row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6));
-            Instant occurredAt = dialect.instant(row, 7);
-            if (occurredAt != null && (first == null || occurredAt.isBefore(first))) {
-                first = occurredAt;
+            Instant readySince = kind == Kind.FAILED ? null : syntax.instant(row, 6);
+            if (readySince != null) {
+                Duration ready = Duration.between(readySince, requireNonNull(syntax.instant(row, 7)));
+                // Nodes' clocks differ from the database's: a negative age is none.
+                age = Collections.max(List.of(ready, age == null ? Duration.ZERO : age));
             }
         }
 
@@ -165,12 +207,9 @@ public final class JdbcBacklog implements Backlog {
             return Math.round((double) counted * (last - from + 1) / (to - from + 1));
         }
 
-        /** Nodes' clocks differ from the database's: a negative age is none. */
         Standing standing() {
-            Optional<Duration> age = Optional.ofNullable(first)
-                    .map(time -> Duration.between(time, now))
-                    .map(time -> time.isNegative() ? Duration.ZERO : time);
-            return new Standing(pending, age, waiting, blocked, quarantined, paused);
+            return new Standing(
+                    pending, Optional.ofNullable(age), Math.min(waiting, MOST), blocked, quarantined, paused);
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
@@ -53,6 +54,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final Map<ShardId, BlockedAggregates> blocked;
     private final Map<ShardId, FairReader> backlogs;
     private final AtomicReference<ClaimReader> reader;
+    private final ScheduledEvents scheduled;
 
     /**
      * A store that has not touched the database yet.
@@ -75,6 +77,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.blocked = new ConcurrentHashMap<>();
         this.backlogs = new ConcurrentHashMap<>();
         this.reader = new AtomicReference<>();
+        this.scheduled = new ScheduledEvents();
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
@@ -85,6 +88,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.blocked = shared.blocked;
         this.backlogs = shared.backlogs;
         this.reader = shared.reader;
+        this.scheduled = shared.scheduled;
     }
 
     @Override
@@ -145,7 +149,9 @@ public final class JdbcOutboxStore implements OutboxStore {
                     .map(ShardId::channel)
                     .toList();
             if (!due.isEmpty()) {
-                ScheduledEvents.release(sql, schema.dialect(), due);
+                for (String channel : scheduled.releaseFirst(sql, schema.dialect(), due)) {
+                    IntStream.range(0, shards).forEach(shard -> pending.add(new ShardId(channel, shard)));
+                }
                 pending.addAll(reader().pending(sql, channels));
                 pending.removeIf(JdbcOutboxStore::isScheduled);
             }
@@ -161,6 +167,10 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     @Override
     public Optional<Claim> claim(ShardId shard, Limits limits) {
+        scheduled.releaseNext(
+                work -> transaction("release scheduled events of " + shard.channel(), work),
+                schema.dialect(),
+                shard.channel());
         String what = "claim " + shard;
         RelayTransaction transaction = begin(what, limits.maxHold());
         Optional<Claim> claim = claim(transaction, shard, limits);
@@ -176,13 +186,16 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     private Optional<JdbcClaim> claim(Sql sql, RelayTransaction transaction, ShardId shard, Limits limits)
             throws SQLException {
+        boolean behind = scheduled.isBehind(shard.channel());
         ClaimReader.Lock lock = reader().lock(sql, shard, limits.maxHold()).orElse(null);
         if (lock == null) {
             return Optional.empty();
         }
         JdbcClaim claim = new JdbcClaim(transaction, shard);
-        if (lock.due()) {
-            claim.readDue(sql, limits);
+        boolean full = lock.due() && claim.readDue(sql, limits);
+        if (behind && !full) {
+            scheduled.runShort(shard.channel());
+            claim.more = true;
         }
         BlockedAggregates known = blocked.getOrDefault(shard, BlockedAggregates.NONE);
         BlockedAggregates now = known.at(lock.version(), sql, shard);
@@ -319,19 +332,22 @@ public final class JdbcOutboxStore implements OutboxStore {
             }
         }
 
-        /** At most half of the claim, so that failures in great number do not keep others from leaving. */
-        void readDue(Sql sql, Limits limits) throws SQLException {
+        /** At most half of the claim, so that failures in great number do not keep others from leaving. Returns whether it read that much. */
+        boolean readDue(Sql sql, Limits limits) throws SQLException {
             int most = (limits.rows() + 1) / 2;
             long mostBytes = limits.bytes() / 2;
             Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), shard);
-            reader().due(sql, shard, most, mostBytes, mapper).forEach(this::add);
+            List<Row> due = reader().due(sql, shard, most, mostBytes, mapper);
+            RunningCalls.without(sql, shard, limits.maxHold(), due).forEach(this::add);
             List<Row> resuming = rows.stream().filter(Row::isResuming).toList();
             ParkedEvents queues = new ParkedEvents(sql, schema.dialect(), shard);
             for (int i = 0; i < resuming.size() && rows.size() < most && bytes < mostBytes; i++) {
                 int share = Math.max(1, (most - rows.size()) / (resuming.size() - i));
                 queues.successors(resuming.get(i), share, mostBytes - bytes).forEach(this::add);
             }
-            more = rows.size() == most || bytes >= mostBytes || !resuming.isEmpty();
+            boolean full = due.size() == most || bytes >= mostBytes;
+            more = (full && !rows.isEmpty()) || rows.size() == most || !resuming.isEmpty();
+            return full;
         }
 
         /** A statement of its own, after the lock: its snapshot must see what the shard's last holder has removed. */

@@ -198,6 +198,6 @@ final class LateAnswers {
     }
 
     private static boolean isSameContent(Row then, Row now) {
-        return then.event().message().equals(now.event().message());
+        return EventTable.isSameContent(then.event().message(), now.event().message());
     }
 }

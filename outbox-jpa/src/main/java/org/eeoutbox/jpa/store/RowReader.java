@@ -49,6 +49,9 @@ final class RowReader implements Sql.Mapper<Row> {
             previous = OptionalLong.of(Sequences.predecessor(sequence.getAsLong()));
         }
 
+        String reason = row.getString(at.reason);
+        Instant availableAt = reason == null ? null : syntax.instant(row, row.findColumn("available_at"));
+
         RowFault fault = null;
         OutboxMessage message;
         int format = row.getInt(at.format);
@@ -57,7 +60,11 @@ final class RowReader implements Sql.Mapper<Row> {
             fault = new RowFault(true, "The row has format " + format + "; this release knows " + EventTable.FORMAT);
         } else {
             try {
-                message = message(row, at.content, builder(aggregate, shard.channel(), sequence.isPresent()));
+                OutboxMessage.Builder builder = builder(aggregate, shard.channel(), sequence.isPresent());
+                if (availableAt != null && Waiting.DELAYED.equals(reason) && sequence.isEmpty()) {
+                    builder.availableAt(availableAt.isBefore(Instant.EPOCH) ? Instant.EPOCH : availableAt);
+                }
+                message = message(row, at.content, builder);
             } catch (OutboxException | IllegalArgumentException e) {
                 message = placeholder(aggregate, sequence.isPresent());
                 fault = new RowFault(false, String.valueOf(e.getMessage()));
@@ -72,8 +79,6 @@ final class RowReader implements Sql.Mapper<Row> {
                 requireNonNull(syntax.instant(row, at.occurredAt)),
                 shard.shard(),
                 row.getLong(at.position));
-        String reason = row.getString(at.reason);
-        Instant availableAt = reason == null ? null : syntax.instant(row, row.findColumn("available_at"));
         return new Row(
                 event,
                 aggregate,

@@ -3,10 +3,12 @@ package org.eeoutbox.jpa.store;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
@@ -20,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
  * <p>A scheduled event waits in outbox_waiting under a shard number that no relay of any release claims. Its release moves it
  * to its aggregate's shard as a delayed event, in a transaction of its own that commits durably before anything is sent. A
  * cancellation deletes the row only while it is scheduled. Both need the row's lock, so exactly one of them succeeds.
+ *
+ * <p>Releases of one channel take turns under the lock on its row, so that they commit in the order of the due times. A poll
+ * releases one batch. If more are due, the channel's claims release them as they need them, so that no poll takes long.
+ * Thread-safe.
  */
 @NullMarked
 public final class ScheduledEvents {
@@ -32,41 +38,97 @@ public final class ScheduledEvents {
 
     private static final String DUE = "shard = " + SHARD + " AND available_at <= CURRENT_TIMESTAMP";
 
-    /** A poll goes on after this many batches of a channel, and leaves the rest to the next one. */
-    private static final int MAX_BATCHES = 20;
+    /** A poll releases one batch each for so many channels, and leaves the others to their claims. */
+    private static final int CHANNELS_PER_POLL = 10;
 
-    private ScheduledEvents() {}
+    /** Enough to fill the next claims of all shards, at the default settings. */
+    private static final int BATCHES_PER_CLAIM = 4;
 
-    /** Those of the channels that have events to release. */
-    public static List<String> dueChannels(Sql sql, Collection<String> channels) throws SQLException {
-        List<String> due = new ArrayList<>();
-        for (String channel : channels) {
-            due.addAll(sql.strings(ClaimReader.dueScheduled(sql, ""), channel, channel));
-        }
-        return due;
+    private static final String ACTIVE_CHANNEL = "outbox_channel WHERE channel = ? AND paused_since IS NULL";
+
+    /** Runs work in a transaction of its own. */
+    interface Runner {
+        int run(LocalTransaction.Work<Integer> work);
     }
 
-    /** Releases the due events of channels, in transactions on a connection that is in none. */
-    static void release(Sql sql, RelayDialect dialect, Collection<String> channels) throws SQLException {
-        for (String channel : channels) {
-            int released = BATCH;
-            for (int batch = 0; batch < MAX_BATCHES && released == BATCH; batch++) {
-                LocalTransaction transaction = new LocalTransaction(sql);
-                try {
-                    transaction.begin(Transitions.IDLE_TIMEOUT);
-                    released = releaseBatch(sql, dialect, channel);
-                    transaction.end(true);
-                } catch (SQLException | RuntimeException | Error e) {
-                    transaction.abandon(e);
-                    throw e;
+    /** The channels that have more due events than were released, and whether a claim has run short of them since. */
+    private final Map<String, Boolean> behind = new ConcurrentHashMap<>();
+
+    ScheduledEvents() {}
+
+    /** Those of the channels that have events to release. */
+    public static List<String> dueChannels(Sql sql, RelayDialect dialect, Collection<String> channels)
+            throws SQLException {
+        Where where = Where.in("c.channel", channels);
+        return sql.strings(
+                "SELECT c.channel FROM outbox_channel c" + where.text() + " AND c.paused_since IS NULL AND "
+                        + dialect.newClaimReader().hasDueScheduled(),
+                where.parameters());
+    }
+
+    /**
+     * Does a poll's share of the work, in transactions on a connection that is in none. Returns the channels that it has left
+     * to their claims altogether.
+     */
+    List<String> releaseFirst(Sql sql, RelayDialect dialect, List<String> due) throws SQLException {
+        // A channel that stays due must not keep the others from their turn.
+        List<String> channels = new ArrayList<>(due);
+        Collections.shuffle(channels);
+        int own = Math.min(channels.size(), CHANNELS_PER_POLL);
+        for (String channel : channels.subList(0, own)) {
+            LocalTransaction transaction = new LocalTransaction(sql);
+            try {
+                transaction.begin(Transitions.IDLE_TIMEOUT);
+                int released = releaseBatch(sql, dialect, channel);
+                transaction.end(true);
+                if (released == BATCH) {
+                    behind.putIfAbsent(channel, false);
                 }
+            } catch (SQLException | RuntimeException | Error e) {
+                transaction.abandon(e);
+                throw e;
+            }
+        }
+        List<String> left = channels.subList(own, channels.size());
+        left.forEach(channel -> behind.put(channel, true));
+        return left;
+    }
+
+    /** Whether a channel is known to have due events that are not released yet. */
+    boolean isBehind(String channel) {
+        return behind.containsKey(channel);
+    }
+
+    /** A claim had room for more due events, so the channel's next one releases some. */
+    void runShort(String channel) {
+        behind.replace(channel, true);
+    }
+
+    /** Does a claim's share of the work. It waits for another release, or else it would find nothing again and again. */
+    void releaseNext(Runner transactions, RelayDialect dialect, String channel) {
+        if (!behind.replace(channel, true, false)) {
+            return;
+        }
+        for (int batch = 0; batch < BATCHES_PER_CLAIM; batch++) {
+            int released = transactions.run(sql -> dialect.lock(sql, Transitions.IDLE_TIMEOUT, ACTIVE_CHANNEL, channel)
+                    ? releaseBatch(sql, dialect, channel)
+                    : 0);
+            if (released < BATCH) {
+                behind.remove(channel);
+                return;
             }
         }
     }
 
-    /** Releases a channel's first due events, except those that an open transaction is cancelling. Returns their number. */
+    /**
+     * Releases a channel's first due events, except those that an open transaction is cancelling. Returns their number, which
+     * is 0 while another transaction is at it.
+     */
     public static int releaseBatch(Sql sql, RelayDialect dialect, String channel) throws SQLException {
         dialect.prepareSettlement(sql, Transitions.IDLE_TIMEOUT);
+        if (!sql.exists(sql.syntax().selectSkipLocked(ACTIVE_CHANNEL), channel)) {
+            return 0;
+        }
         dialect.makeDurable(sql);
         int shards = ShardNumbers.of(sql, channel, 1);
         Map<Integer, List<UUID>> byShard = new TreeMap<>();

@@ -78,7 +78,12 @@ class PostgreSqlBacklogIT {
     }
 
     private static String plan() throws SQLException {
-        String sql = schema.text(backlog.sql(schema.dialect(), 1)).replace("?", "'orders'");
+        List<BacklogPart> parts = new ArrayList<>();
+        for (int shard = 0; shard < SHARDS; shard++) {
+            parts.add(new BacklogPart(BacklogPart.Kind.PENDING, "orders", shard));
+            parts.add(new BacklogPart(BacklogPart.Kind.WAITING, "orders", shard));
+        }
+        String sql = schema.text(BacklogPart.query(schema.dialect(), parts)).replace("?", "'orders'");
         List<String> lines = new ArrayList<>();
         try (Connection connection = postgres.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement();

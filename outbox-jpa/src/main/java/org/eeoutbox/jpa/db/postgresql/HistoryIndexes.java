@@ -76,7 +76,7 @@ record HistoryIndexes(Runner transactions) {
     /** Builds each B-tree for the newest closed partition that lacks it, and adds the open one's new rows to its BRIN index. */
     void update(Instant now) throws SQLException {
         Instant closedBefore = now.minus(CLOSED_AFTER);
-        if (transactions.run(sql -> hasWork(sql, closedBefore))) {
+        if (transactions.read(sql -> hasWork(sql, closedBefore))) {
             attempt(sql -> addBrin(sql, closedBefore));
             attempt(sql -> summarize(sql, closedBefore));
             for (String key : KEYS) {

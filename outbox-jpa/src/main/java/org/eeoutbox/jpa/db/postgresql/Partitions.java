@@ -71,7 +71,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
     public List<String> rotate(Duration retention, Instant before, RetentionDialect.Archiver archiver)
             throws SQLException {
         Optional<Sight> sight =
-                transactions.alone(sql -> new Sight(sql.now().atOffset(ZoneOffset.UTC), partitions(sql)));
+                Optional.of(transactions.read(sql -> new Sight(sql.now().atOffset(ZoneOffset.UTC), partitions(sql))));
         List<String> toEmpty = new ArrayList<>(List.of(DEFAULT));
         if (sight.isPresent() && !retention.isZero() && !mayNot) {
             ChronoUnit width = retention.compareTo(LONGEST_HOURLY) <= 0 ? ChronoUnit.HOURS : ChronoUnit.DAYS;

@@ -2,9 +2,11 @@ package org.eeoutbox.jpa.db.postgresql;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,19 +46,29 @@ final class PostgreSqlClaimReader extends ClaimReader {
             "(SELECT CONCAT(" + SERVER + ", ' ', string_agg(virtualtransaction, ' ')) FROM pg_locks"
                     + " WHERE relation = CAST('outbox_event' AS regclass) AND mode = 'RowExclusiveLock') AS writers";
 
-    private static final String BELOW = HAS_EVENTS + " AND e.position >= b.seen AND e.position < b.until)";
-    private static final String PENDING = "SELECT s.channel, s.shard, " + BELOW + SHARDS
-            + " LEFT JOIN unnest(CAST(? AS varchar[]), CAST(? AS integer[]), CAST(? AS bigint[]), CAST(? AS varchar[]),"
-            + " CAST(? AS bigint[]), CAST(? AS bigint[]), CAST(? AS bigint[]))"
-            + " b (channel, shard, number, server, position, seen, until)"
-            + " ON b.channel = s.channel AND b.shard = s.shard AND b.number = s.blocked AND b.server = " + SERVER
-            + " WHERE s.channel = ANY(?) AND " + ACTIVE + " AND (" + HAS_EVENTS
-            + " AND e.position >= COALESCE(b.position, 0)) OR " + BELOW + " OR " + HAS_DUE + ")";
+    /** The bounds of channel {@code n}, which are one stretch of each array. */
+    private static final String BOUNDS = Stream.of("integer", "bigint", "bigint", "bigint", "bigint")
+            .map(type -> "(CAST(? AS " + type + "[]))[n.low:n.high]")
+            .collect(Collectors.joining(", ", "unnest(", ") b (shard, number, position, seen, until)"));
 
+    private final String poll = poll();
     private final LowerBounds bounds = new LowerBounds(System::nanoTime);
 
     /** The shards whose last claim had a payload too large for {@link SmallRows}. */
     private final Set<ShardId> withLargeRows = ConcurrentHashMap.newKeySet();
+
+    /** Joins channel by channel. A join of all shards with all bounds is quadratic if the planner expects few of them. */
+    private String poll() {
+        String below = anyRow(Index.EVENTS, OF_SHARD + " AND x.position >= b.seen AND x.position < b.until");
+        String above = anyRow(Index.EVENTS, OF_SHARD + " AND x.position >= COALESCE(b.position, 0)");
+        return "SELECT c.channel, p.shard, p.below"
+                + " FROM unnest(CAST(? AS varchar[]), CAST(? AS integer[]), CAST(? AS integer[])) n (channel, low, high),"
+                + " LATERAL (SELECT channel FROM outbox_channel c WHERE c.channel = n.channel AND " + ACTIVE
+                + " LIMIT 1) c, LATERAL (SELECT s.shard, " + below + " AS below FROM outbox_shard s LEFT JOIN " + BOUNDS
+                + " ON b.shard = s.shard AND b.number = s.blocked AND CAST(? AS text) = (SELECT " + SERVER + ")"
+                + " WHERE s.channel = c.channel AND (" + above + " OR " + below + " OR " + hasDue() + ")"
+                + " UNION ALL SELECT " + SCHEDULED + ", FALSE WHERE " + hasDueScheduled() + ") p";
+    }
 
     @Override
     public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
@@ -71,34 +83,44 @@ final class PostgreSqlClaimReader extends ClaimReader {
                     }
                     return shard;
                 },
-                PENDING + (" UNION ALL " + dueScheduled(sql, ", FALSE")).repeat(channels.size()),
-                withProbes(
-                        channels,
-                        array(
-                                sql,
-                                "varchar",
-                                slices,
-                                slice -> slice.bound().shard().channel()),
-                        array(
-                                sql,
-                                "integer",
-                                slices,
-                                slice -> slice.bound().shard().shard()),
-                        array(sql, "bigint", slices, slice -> slice.bound().number()),
-                        array(sql, "varchar", slices, slice -> slice.bound().server()),
-                        array(sql, "bigint", slices, slice -> slice.bound().from()),
-                        array(sql, "bigint", slices, Slice::from),
-                        array(sql, "bigint", slices, Slice::to),
-                        array(sql, "varchar", channels, channel -> channel)));
-        bounds.seen(slices, below, System.nanoTime() - begin);
+                poll,
+                pollParameters(sql, List.copyOf(channels), slices));
+        if (!channels.isEmpty()) {
+            bounds.seen(slices, below, System.nanoTime() - begin);
+        }
         return pending;
+    }
+
+    private static Object[] pollParameters(Sql sql, List<String> channels, List<Slice> all) throws SQLException {
+        Map<String, List<Slice>> byChannel = all.stream()
+                .collect(Collectors.groupingBy(slice -> slice.bound().shard().channel()));
+        List<Slice> slices = new ArrayList<>();
+        List<Integer> low = new ArrayList<>();
+        List<Integer> high = new ArrayList<>();
+        for (String channel : channels) {
+            low.add(slices.size() + 1);
+            slices.addAll(byChannel.getOrDefault(channel, List.of()));
+            high.add(slices.size());
+        }
+        return new Object[] {
+            array(sql, "varchar", channels, channel -> channel),
+            array(sql, "integer", low, index -> index),
+            array(sql, "integer", high, index -> index),
+            array(sql, "integer", slices, slice -> slice.bound().shard().shard()),
+            array(sql, "bigint", slices, slice -> slice.bound().number()),
+            array(sql, "bigint", slices, slice -> slice.bound().from()),
+            array(sql, "bigint", slices, Slice::from),
+            array(sql, "bigint", slices, Slice::to),
+            // All bounds are of one server, since another one makes them void.
+            slices.isEmpty() ? "" : String.valueOf(slices.get(0).bound().server())
+        };
     }
 
     /** The commit does not wait for the disk: after a crash, the events settled last are just published again. */
     @Override
     public Optional<Lock> lock(Sql sql, ShardId shard, Duration maxHold) throws SQLException {
         LowerBounds.Look look = bounds.look();
-        String query = "SELECT s.blocked, " + HAS_DUE + ", " + BY_INDEX + idleLimit(maxHold)
+        String query = "SELECT s.blocked, " + hasDue() + ", " + BY_INDEX + idleLimit(maxHold)
                 + ", set_config('synchronous_commit', 'off', true)" + (look == null ? "" : ", " + WRITERS)
                 + ACTIVE_SHARD + " FOR UPDATE OF s SKIP LOCKED";
         Sql.Mapper<Lock> mapper = row -> {

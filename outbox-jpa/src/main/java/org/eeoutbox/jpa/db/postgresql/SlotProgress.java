@@ -136,7 +136,8 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
         ReaderPosition before = last;
         last = now;
         told = null;
-        for (String channel : transactions.run(sql -> ScheduledEvents.dueChannels(sql, sql.strings(CHANNELS)))) {
+        for (String channel :
+                transactions.run(sql -> ScheduledEvents.dueChannels(sql, dialect, sql.strings(CHANNELS)))) {
             repeat(until, sql -> ScheduledEvents.releaseBatch(sql, dialect, channel));
         }
         if (transactions.run(sql -> sql.exists(DUE))) {

@@ -1,10 +1,15 @@
 package org.eeoutbox.jpa.dialect.innodb;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
@@ -14,9 +19,73 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class InnoDbClaimReader extends ClaimReader {
 
+    private static final String WAITING = " FROM outbox_waiting x FORCE INDEX (outbox_waiting_due) WHERE ";
+
+    /** So many index entries of a shard are cheaper to skip than another statement is. */
+    private static final int FEW_BLOCKED = 100;
+
+    private static final int PROBES_PER_STATEMENT = 50;
+
     @Override
     public String eventsByIndex() {
         return "outbox_event FORCE INDEX (outbox_event_claim)";
+    }
+
+    /** With an order, MariaDB would sort the whole range. */
+    @Override
+    public String anyRow(Index index, String range) {
+        return "(SELECT 1 FROM " + index.table() + " x FORCE INDEX (" + index.name() + ") WHERE " + range
+                + " LIMIT 1) IS NOT NULL";
+    }
+
+    /**
+     * A subquery cannot make a range of a time and of its outer row: it would read the whole shard, and filter that. So this
+     * reads each shard's earliest time. Events without a time come first in the index, and where there are many, a second
+     * statement asks with constants.
+     */
+    @Override
+    public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
+        String manyBlocked = "(SELECT 1" + WAITING + OF_SHARD + " AND x.available_at IS NULL LIMIT 1 OFFSET "
+                + FEW_BLOCKED + ") IS NOT NULL";
+        String query = "SELECT s.channel, s.shard, CASE WHEN " + anyRow(Index.EVENTS, OF_SHARD) + " THEN TRUE WHEN "
+                + manyBlocked + " THEN NULL ELSE " + isFirstDue(OF_SHARD) + " END AS has_work"
+                + " FROM outbox_channel c STRAIGHT_JOIN outbox_shard s ON s.channel = c.channel";
+        String active = Where.in("c.channel", channels).text() + " AND " + ACTIVE;
+        List<ShardId> pending = new ArrayList<>();
+        List<ShardId> unsure = new ArrayList<>();
+        sql.forEach(
+                row -> {
+                    ShardId shard = new ShardId(row.getString(1), row.getInt(2));
+                    if (row.getBoolean(3)) {
+                        pending.add(shard);
+                    } else if (row.wasNull()) {
+                        unsure.add(shard);
+                    }
+                },
+                query + active + " UNION ALL SELECT c.channel, " + SCHEDULED + ", "
+                        + isFirstDue("x.channel = c.channel AND x.shard = " + SCHEDULED) + " FROM outbox_channel c"
+                        + active,
+                Stream.concat(channels.stream(), channels.stream()).toArray());
+        for (int from = 0; from < unsure.size(); from += PROBES_PER_STATEMENT) {
+            pending.addAll(withDue(sql, unsure.subList(from, Math.min(unsure.size(), from + PROBES_PER_STATEMENT))));
+        }
+        return pending;
+    }
+
+    private static String isFirstDue(String shard) {
+        return "COALESCE((SELECT x.available_at" + WAITING + shard + " AND x.available_at IS NOT NULL"
+                + " ORDER BY x.channel, x.shard, x.available_at LIMIT 1) <= CURRENT_TIMESTAMP, FALSE)";
+    }
+
+    private static List<ShardId> withDue(Sql sql, List<ShardId> shards) throws SQLException {
+        String probe = "(SELECT x.channel, x.shard" + WAITING
+                + "x.channel = ? AND x.shard = ? AND x.available_at <= CURRENT_TIMESTAMP LIMIT 1)";
+        return sql.list(
+                row -> new ShardId(row.getString(1), row.getInt(2)),
+                String.join(" UNION ALL ", Collections.nCopies(shards.size(), probe)),
+                shards.stream()
+                        .flatMap(shard -> Stream.<Object>of(shard.channel(), shard.shard()))
+                        .toArray());
     }
 
     /** Sums without the payloads, which would put the inner results on disk (500 events: 3 ms instead of 20). */

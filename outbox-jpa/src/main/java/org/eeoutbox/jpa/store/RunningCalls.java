@@ -1,0 +1,48 @@
+package org.eeoutbox.jpa.store;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.BlockedAggregates.Key;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps a scheduled event from overtaking an earlier one of its aggregate whose call has outlasted its claim. That one blocks
+ * nothing, and its reservation has replaced its due time, so another node would take the later one at once.
+ */
+@NullMarked
+final class RunningCalls {
+
+    /** Reservations end within twice the longest hold and ten seconds. The rest allows for nodes with other settings. */
+    private static final Duration MARGIN = Duration.ofSeconds(30);
+
+    private RunningCalls() {}
+
+    /** The due rows of a claim, without those that must wait for a call. */
+    static List<Row> without(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
+        if (due.stream().noneMatch(Row::isDelayed)) {
+            return due;
+        }
+        Set<Key> running = new HashSet<>(sql.list(
+                Key::of,
+                "SELECT aggregatetype, aggregateid FROM outbox_waiting WHERE channel = ? AND shard = ?"
+                        + " AND available_at > CURRENT_TIMESTAMP AND available_at <= "
+                        + sql.syntax().later() + " AND reason = '" + Waiting.RUNNING + "' AND sequence IS NULL"
+                        + " ORDER BY channel, shard, available_at",
+                shard.channel(),
+                shard.shard(),
+                maxHold.multipliedBy(2).plus(MARGIN).toMillis()));
+        // The node of these has died, and they are tried again first.
+        due.stream()
+                .filter(row -> Waiting.RUNNING.equals(row.reason()) && !row.isOrdered())
+                .forEach(row -> running.add(row.aggregate()));
+        return due.stream()
+                .filter(row -> !row.isDelayed() || !running.contains(row.aggregate()))
+                .toList();
+    }
+}
