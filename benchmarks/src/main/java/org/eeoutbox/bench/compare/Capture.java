@@ -21,6 +21,7 @@ import org.eeoutbox.bench.Samples;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
+import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.Postgres;
 
 /**
@@ -121,7 +122,7 @@ final class Capture {
                 .library(Classpath.jar("org.postgresql.Driver"))
                 .jdbcResource(PayaraOutbox.pool(database))
                 // No broker: the relay is off, but its channel is wired all the same.
-                .systemProperty("kafka.bootstrap.servers", "localhost:9092")
+                .systemProperty("kafka.bootstrap.servers", "127.0.0.1:" + Ports.choose(0))
                 .systemProperty("outbox.relay", "off")
                 .deploy(configured(war, directory, "entity"))
                 .deploy(configured(war, directory, "sql"));

@@ -107,6 +107,9 @@ final class Compare implements Callable<Integer> {
                 if (json != null) {
                     report.write(json);
                 }
+                if (before.isPresent()) {
+                    before.get().recheck(report, () -> run.repeat(kind));
+                }
             }
             System.out.print(report.summary());
             List<String> wrong = new ArrayList<>(failures.sentences());

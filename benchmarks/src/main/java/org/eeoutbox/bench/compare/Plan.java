@@ -1,7 +1,7 @@
 package org.eeoutbox.bench.compare;
 
-import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * How much a run does.
@@ -10,7 +10,7 @@ import java.util.List;
  * @param rounds how often each contender has its turn
  * @param backlog events that are drained
  * @param hot events of few aggregates, or of one, that are drained
- * @param large events of the backlog that is compared with the ordinary one
+ * @param large the backlog that is compared with the ordinary one
  * @param seconds of each measurement at a steady rate
  * @param idle seconds with nothing to do; in sixty, whatever is done once a minute counts too
  * @param looking seconds in which looking for events is timed
@@ -22,14 +22,13 @@ import java.util.List;
  * @param captures rounds of the short measurements of capture
  * @param rates events per second at which the way to a consumer is timed
  * @param stress how the limit of a steady rate is looked for, and exceeded
- * @param limit when no further measurement begins
  */
 record Plan(
         int warmUps,
         int rounds,
         int backlog,
         int hot,
-        int large,
+        Large large,
         int seconds,
         int idle,
         int looking,
@@ -39,8 +38,16 @@ record Plan(
         Traffic.Phase warmUp,
         int captures,
         List<Integer> rates,
-        Stress stress,
-        Duration limit) {
+        Stress stress) {
+
+    /**
+     * A large backlog.
+     *
+     * @param events its size
+     * @param rounds how often each contender drains it
+     * @param contenders who drains it, if they take part
+     */
+    record Large(int events, int rounds, Set<String> contenders) {}
 
     /**
      * Of each contender that writes.
@@ -52,14 +59,14 @@ record Plan(
      */
     record Stress(int steps, int stepSeconds, int seconds, int after) {}
 
-    /** Takes about 55 minutes on two cores. */
+    /** Takes over an hour on two cores. */
     static Plan full(int rounds) {
         return new Plan(
                 4,
                 rounds,
                 200_000,
                 100_000,
-                2_000_000,
+                new Large(2_000_000, 1, Set.of("outbox", "outbox-throughput", "hand-delete", "debezium")),
                 5,
                 60,
                 60,
@@ -69,18 +76,17 @@ record Plan(
                 new Traffic.Phase(300, 70, 1),
                 10,
                 List.of(200, 1_000),
-                new Stress(7, 3, 20, 12),
-                Duration.ofHours(3));
+                new Stress(7, 3, 20, 12));
     }
 
-    /** Ends within eight minutes, those of the build included. */
+    /** Takes about ten minutes on two cores. */
     static Plan quick(int rounds) {
         return new Plan(
                 3,
                 rounds,
                 50_000,
                 40_000,
-                150_000,
+                new Large(150_000, rounds, Set.of("outbox")),
                 6,
                 30,
                 8,
@@ -90,7 +96,6 @@ record Plan(
                 new Traffic.Phase(200, 60, 1),
                 7,
                 List.of(200),
-                new Stress(5, 2, 10, 15),
-                Duration.ofSeconds(350));
+                new Stress(5, 2, 10, 15));
     }
 }

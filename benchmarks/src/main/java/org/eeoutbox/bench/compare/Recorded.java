@@ -1,10 +1,15 @@
 package org.eeoutbox.bench.compare;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ratios of an earlier run, to which a new one is compared. Only ratios within one run: times and rates say more about
@@ -28,10 +33,48 @@ final class Recorded {
     private static final Set<String> SMALLER_IS_BETTER =
             Set.of("claim_degradation", "drain_cpu_vs_hand", "deployment_ratio", "deployment_local_ratio");
 
+    /** Noise rarely spoils a ratio three times in a row, and a regression does every time. */
+    private static final int MAX_REPEATS = 2;
+
     private final Report before;
+
+    /** The further measurements of each ratio that seemed worse at first. */
+    private final Map<String, List<Double>> repeats = new HashMap<>();
 
     Recorded(Report before) {
         this.before = before;
+    }
+
+    /** Call after each table. Measures it again while one of its ratios has been worse in every measurement. */
+    void recheck(Report report, Callable<Report> table) throws Exception {
+        List<String> suspects = Report.HEADLINE.stream()
+                .filter(key -> !repeats.containsKey(key) && isWorse(key, report))
+                .toList();
+        suspects.forEach(key -> repeats.put(key, new ArrayList<>()));
+        for (int i = 0; i < MAX_REPEATS && !suspects.isEmpty(); i++) {
+            Run.say("Checking " + String.join(", ", suspects) + " again");
+            Report again = table.call();
+            for (String key : suspects) {
+                again.headline(key).ifPresent(repeats.get(key)::add);
+            }
+            suspects = suspects.stream().filter(key -> isWorse(key, report)).toList();
+        }
+    }
+
+    private boolean isWorse(String key, Report report) {
+        if (TIMES.contains(key)
+                || before.headline(key).isEmpty()
+                || report.headline(key).isEmpty()) {
+            return false;
+        }
+        double old = before.headline(key).getAsDouble();
+        return measurements(key, report)
+                .map(now -> SMALLER_IS_BETTER.contains(key) ? old / now : now / old)
+                .allMatch(kept -> kept < 1 - TOLERATED);
+    }
+
+    private Stream<Double> measurements(String key, Report report) {
+        return Stream.concat(report.headline(key).stream().boxed(), repeats.getOrDefault(key, List.of()).stream());
     }
 
     /**
@@ -54,14 +97,17 @@ final class Recorded {
                 continue;
             }
             compared++;
-            double old = before.headline(key).getAsDouble();
-            double kept = SMALLER_IS_BETTER.contains(key) ? old / now.getAsDouble() : now.getAsDouble() / old;
-            if (kept < 1 - TOLERATED) {
-                complaints.add(String.format(Locale.ROOT, "%s was %.2f and is %.2f", key, old, now.getAsDouble()));
+            if (isWorse(key, report)) {
+                String figures = measurements(key, report).map(Recorded::words).collect(Collectors.joining(", then "));
+                complaints.add(key + " was " + words(before.headline(key).getAsDouble()) + " and is " + figures);
             }
         }
         return compared > 0 || !complaints.isEmpty()
                 ? complaints
                 : List.of("No ratio is both measured and recorded; choose more tables or contenders");
+    }
+
+    private static String words(double ratio) {
+        return String.format(Locale.ROOT, "%.2f", ratio);
     }
 }

@@ -41,6 +41,8 @@ final class Report {
         {"capture_realistic", "throughput of an order transaction with an ordered event vs em.persist"},
         {"claim_degradation", "poll time with a large history vs fresh tables; lower is better"},
         {"drain_growth", "throughput with a large backlog vs the standard one"},
+        {"drain_growth_vs_hand", "drain_growth vs the same ratio of hand-delete"},
+        {"drain_growth_vs_debezium", "drain_growth vs the same ratio of Debezium"},
         {"drain_2_relays", "backlog throughput of two servers vs one"},
         {"drain_4_relays", "backlog throughput of four servers vs one"},
         {"idle_statements_per_s", "statements per second while idle"},

@@ -66,15 +66,18 @@ final class Run {
 
     /** Takes one measurement. If it fails, others may still be taken. */
     void measure(Kind kind) throws InterruptedException {
-        if (System.nanoTime() - begin > plan.limit().toNanos()) {
-            failures.add("No time was left for " + kind);
-            return;
-        }
         say("Measuring " + kind);
         long start = System.nanoTime();
         failures.alone(kind.name(), () -> take(kind));
         System.out.print(report.news());
         printElapsed(kind.name(), start);
+    }
+
+    /** Takes a measurement once more, for a report of its own. */
+    Report repeat(Kind kind) throws InterruptedException {
+        Report again = new Report();
+        new Run(lab, plan, again, failures, begin).measure(kind);
+        return again;
     }
 
     private void take(Kind kind) throws Exception {
@@ -171,25 +174,19 @@ final class Run {
     }
 
     private void growth() throws Exception {
-        Optional<Map.Entry<PayaraOutbox, Topic>> outbox = lab.outbox(OUTBOX);
-        if (outbox.isPresent()) {
-            PayaraOutbox contender = outbox.get().getKey();
-            Drain alone = new Drain(Map.of(contender, outbox.get().getValue()), lab.broker(), failures);
-            Table table = report.table("growth", "EE Outbox by backlog size", "events");
-            Work ordinary = new Work(plan.backlog(), AGGREGATES);
-            Work large = new Work(plan.large(), AGGREGATES);
-            for (Work work : new Work[] {ordinary, large, ordinary}) {
-                Table one = new Table("", "");
-                double heap = Memory.greatestHeap(contender.pid(), () -> alone.measure(one, work, 1));
-                for (String column : one.columns()) {
-                    table.add(work.size(), column, one.median(OUTBOX, column).getAsDouble());
-                }
-                table.add(work.size(), "greatest heap in use, MB", heap);
+        Table table = report.table("growth", "Draining by backlog size", "contender, events");
+        Plan.Large large = plan.large();
+        Growth growth = new Growth(table, new Work(plan.backlog(), AGGREGATES), new Work(large.events(), AGGREGATES));
+        for (Map.Entry<Contender, Topic> entry : lab.contenders().entrySet()) {
+            Contender contender = entry.getKey();
+            if (large.contenders().contains(contender.name())) {
+                Drain alone = new Drain(Map.of(contender, entry.getValue()), lab.broker(), failures);
+                failures.alone(contender.name(), () -> growth.measure(contender, alone, large.rounds()));
             }
-            double speed = table.median(ordinary.size(), Drain.RATE).orElse(Double.NaN);
-            report.headline(
-                    "drain_growth", table.median(large.size(), Drain.RATE).orElse(Double.NaN) / speed);
         }
+        report.headline("drain_growth", growth.kept(OUTBOX));
+        report.headline("drain_growth_vs_hand", growth.kept(OUTBOX) / growth.kept("hand-delete"));
+        report.headline("drain_growth_vs_debezium", growth.kept(OUTBOX) / growth.kept("debezium"));
     }
 
     private void profile() throws Exception {

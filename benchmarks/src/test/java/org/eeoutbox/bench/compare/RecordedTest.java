@@ -2,6 +2,9 @@ package org.eeoutbox.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,5 +76,45 @@ class RecordedTest {
         report.headline("latency200_p50_ms", 1);
 
         assertThat(recorded.complaints(report, true)).singleElement().asString().contains("No ratio");
+    }
+
+    @Test
+    void acceptsARatioThatRecoversWhenItIsMeasuredAgain() throws Exception {
+        Report report = drain(0.20);
+        Deque<Report> repeats = new ArrayDeque<>(List.of(drain(0.38), drain(0.10)));
+
+        recorded.recheck(report, repeats::remove);
+
+        assertThat(repeats).hasSize(1);
+        assertThat(recorded.complaints(report, true)).isEmpty();
+    }
+
+    @Test
+    void failsARatioThatIsWorseThreeTimesAndDoesNotRepeatLaterTablesForIt() throws Exception {
+        Report report = drain(0.20);
+        Deque<Report> repeats = new ArrayDeque<>(List.of(drain(0.25), drain(0.29), drain(0.40)));
+
+        recorded.recheck(report, repeats::remove);
+        report.headline("claim_degradation", 2.0);
+        recorded.recheck(report, repeats::remove);
+
+        assertThat(repeats).hasSize(1);
+        assertThat(recorded.complaints(report, true))
+                .containsExactly("drain_vs_hand was 0.40 and is 0.20, then 0.25, then 0.29");
+    }
+
+    @Test
+    void aRepeatThatMeasuresNothingClearsNothing() throws Exception {
+        Report report = drain(0.20);
+
+        recorded.recheck(report, Report::new);
+
+        assertThat(recorded.complaints(report, true)).containsExactly("drain_vs_hand was 0.40 and is 0.20");
+    }
+
+    private static Report drain(double ratio) {
+        Report report = new Report();
+        report.headline("drain_vs_hand", ratio);
+        return report;
     }
 }
