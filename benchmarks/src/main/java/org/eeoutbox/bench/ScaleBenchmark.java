@@ -2,7 +2,6 @@ package org.eeoutbox.bench;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,13 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.eeoutbox.bench.Drain.Measure;
-import org.eeoutbox.bench.kit.Payloads;
-import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Postgres;
-import org.h2.jdbcx.JdbcConnectionPool;
-import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /**
  * What stands beside the healthy events must not slow them down: blocked aggregates, a dead channel, a poisoned event.
@@ -38,7 +32,7 @@ final class ScaleBenchmark implements AutoCloseable {
     /** Until the JVM has compiled all that is measured. */
     private static final int WARM_UP = 6;
 
-    private final JdbcConnectionPool pool;
+    private final ScaleTables tables;
     private final Drain drain;
 
     private interface Burden {
@@ -49,13 +43,8 @@ final class ScaleBenchmark implements AutoCloseable {
     /** The outbox tables in a schema of their own. */
     private ScaleBenchmark(Postgres postgres, String schema, KafkaProducer<String, byte[]> producer)
             throws SQLException {
-        PGConnectionPoolDataSource source = postgres.poolSource();
-        source.setCurrentSchema(schema);
-        pool = JdbcConnectionPool.create(source);
-        drain = new Drain(pool, producer);
-        execute("DROP SCHEMA IF EXISTS " + schema + " CASCADE");
-        execute("CREATE SCHEMA " + schema);
-        new Schema(pool, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        tables = new ScaleTables(postgres, schema);
+        drain = new Drain(tables.pool(), producer);
         fillPool();
     }
 
@@ -66,15 +55,17 @@ final class ScaleBenchmark implements AutoCloseable {
     private void fillPool() throws SQLException {
         List<Connection> all = new ArrayList<>();
         for (int i = 0; i < CONNECTIONS; i++) {
-            all.add(pool.getConnection());
+            all.add(tables.pool().getConnection());
         }
         for (Connection each : all) {
             each.close();
         }
     }
 
+    /** Takes the rounds and the comma-separated tables; exits with 1 if a ratio is beyond its limit. */
     public static void main(String[] arguments) throws Exception {
         int rounds = Integer.parseInt(arguments[0]);
+        List<String> complaints = new ArrayList<>();
         try (Postgres postgres = Postgres.builder()
                         .fsync(true)
                         // What stands beside the healthy events must not push them out of a cache made for less.
@@ -85,8 +76,24 @@ final class ScaleBenchmark implements AutoCloseable {
                         .config("autovacuum", "off")
                         .start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start();
-                KafkaProducer<String, byte[]> producer = Drain.producer(kafka.bootstrapServers());
-                ScaleBenchmark free = new ScaleBenchmark(postgres, "free", producer)) {
+                KafkaProducer<String, byte[]> producer = Drain.producer(kafka.bootstrapServers())) {
+            for (String table : arguments[1].split(",", -1)) {
+                System.out.println();
+                switch (table) {
+                    case "statements" -> complaints.addAll(PeriodicStatements.measure(postgres, rounds));
+                    case "scheduled" -> complaints.addAll(new ScheduledDrain(postgres, producer).measure());
+                    case "isolation" -> isolation(postgres, producer, rounds);
+                    default -> throw new IllegalArgumentException("No such table: " + table);
+                }
+            }
+        }
+        complaints.forEach(sentence -> System.err.println("bench: " + sentence));
+        System.exit(complaints.isEmpty() ? 0 : 1);
+    }
+
+    private static void isolation(Postgres postgres, KafkaProducer<String, byte[]> producer, int rounds)
+            throws Exception {
+        try (ScaleBenchmark free = new ScaleBenchmark(postgres, "free", producer)) {
             for (int i = 0; i < WARM_UP; i++) {
                 free.drain();
             }
@@ -134,56 +141,33 @@ final class ScaleBenchmark implements AutoCloseable {
     }
 
     private Measure drain() throws Exception {
-        execute(insert("outbox_event", "orders", EVENTS, AGGREGATES, ""));
-        execute("TRUNCATE outbox_published");
-        execute("VACUUM ANALYZE outbox_event");
-        execute("CHECKPOINT");
+        tables.addPending("orders", EVENTS, AGGREGATES);
+        tables.execute("TRUNCATE outbox_published");
+        tables.execute("VACUUM ANALYZE outbox_event");
+        tables.execute("CHECKPOINT");
         return drain.of(EVENTS, Set.of("orders", "dead"));
     }
 
     private void blockedAggregates(int number) throws SQLException {
-        if (number > 0) {
-            return;
+        if (number == 0) {
+            tables.addBlocked("orders", BLOCKED * ROWS_OF_BLOCKED, BLOCKED);
         }
-        execute("INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
-                + " previous_sequence, held, since) SELECT 'orders', 'order', 'blocked-' || i, i % " + Drain.SHARDS
-                + ", gen_random_uuid(), 1, 0, TRUE, now() FROM generate_series(1, " + BLOCKED + ") i");
-        execute(insert("outbox_waiting", "orders", BLOCKED * ROWS_OF_BLOCKED, BLOCKED, "blocked"));
-        execute("UPDATE outbox_shard SET blocked = blocked + 1");
-        execute("VACUUM ANALYZE outbox_blocked, outbox_waiting");
     }
 
     private void deadChannel(int number) throws SQLException {
         if (number == 0) {
-            execute(insert("outbox_event", "dead", DEAD_ROWS, AGGREGATES, ""));
+            tables.addPending("dead", DEAD_ROWS, AGGREGATES);
         }
     }
 
     private void poisonedEvent(int number) throws SQLException {
-        execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+        tables.execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) VALUES ('orders', 3, gen_random_uuid(), 'order',"
                 + " 'poisoned-" + number + "', 'poison', 1, 1, 'text/plain', '\\x00', now())");
     }
 
-    private static String insert(String table, String channel, int rows, int aggregates, String reason) {
-        boolean waiting = !reason.isEmpty();
-        return "INSERT INTO " + table + " (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-                + " sequence, content_type, payload, occurred_at" + (waiting ? ", reason" : "") + ") SELECT '" + channel
-                + "', (i % " + aggregates + ") % " + Drain.SHARDS + ", gen_random_uuid(), 'order', '"
-                + (waiting ? "blocked-" : "a-") + "' || i % " + aggregates + ", 'order.placed', 1, i / " + aggregates
-                + " + 1, 'application/json', convert_to('" + Payloads.json("a", 1) + "', 'UTF8'), now()"
-                + (waiting ? ", '" + reason + "'" : "") + " FROM generate_series(0, " + (rows - 1) + ") i";
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Connection connection = pool.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
     @Override
-    public void close() {
-        pool.dispose();
+    public void close() throws SQLException {
+        tables.close();
     }
 }
