@@ -66,7 +66,8 @@ public class OutboxKafkaConnector implements IncomingConnectorFactory, OutgoingC
         publishers.add(publisher);
         Config application = ConfigProvider.getConfig(ApplicationLoader.of(OutboxKafkaConnector.class));
         Optional<SerializingStage> stage = ValueSerializer.factory(settings, application)
-                .map(factory -> new SerializingStage(settings.channel(), factory, publisher::publish));
+                .map(factory ->
+                        new SerializingStage(settings.channel(), factory, publisher::publish, System::nanoTime));
         stage.ifPresent(stages::add);
         Consumer<SendBatch> first = stage.isPresent() ? stage.get()::publish : publisher::publish;
         return ReactiveStreams.<Message<?>>builder().forEach(message -> publish(first, message));

@@ -1,6 +1,5 @@
 package org.eeoutbox.kafka;
 
-import java.util.HashMap;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -74,7 +73,7 @@ final class RecordDecoder implements AutoCloseable {
 
     private Deserializer<?> create(Class<?> type, boolean forKeys) {
         Deserializer<?> deserializer = (Deserializer<?>) Utils.newInstance(type);
-        deserializer.configure(new HashMap<>(settings.properties()), forKeys);
+        deserializer.configure(ConfigProviders.resolve(settings.properties()), forKeys);
         return deserializer;
     }
 

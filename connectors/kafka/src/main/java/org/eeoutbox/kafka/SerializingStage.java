@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eeoutbox.OutboxException;
@@ -23,16 +24,17 @@ import org.eeoutbox.spi.broker.SendBatch;
  */
 final class SerializingStage implements AutoCloseable {
 
-    /** A batch waits for its turn for up to one timeout, and its own call may take another. */
+    /** No record is begun later than one timeout after its batch has arrived, and the last call may take another. */
     static final Duration MAX_DELAY = RegistryClient.TIMEOUT.multipliedBy(2);
 
-    private final String channel;
     private final RegistryClient<ValueSerializer> serializer;
     private final Consumer<SendBatch> publisher;
     private final ExecutorService thread;
+    private final LongSupplier clock;
 
-    SerializingStage(String channel, Supplier<ValueSerializer> factory, Consumer<SendBatch> publisher) {
-        this.channel = channel;
+    SerializingStage(
+            String channel, Supplier<ValueSerializer> factory, Consumer<SendBatch> publisher, LongSupplier nanoClock) {
+        this.clock = nanoClock;
         this.publisher = publisher;
         this.serializer = new RegistryClient<>(
                 channel, factory, ApplicationLoader.of(SerializingStage.class), RegistryClient.TIMEOUT);
@@ -45,7 +47,7 @@ final class SerializingStage implements AutoCloseable {
 
     /** Never blocks. */
     void publish(SendBatch batch) {
-        long queuedAt = System.nanoTime();
+        long queuedAt = clock.getAsLong();
         try {
             thread.execute(() -> serialize(batch, queuedAt));
         } catch (RejectedExecutionException e) {
@@ -58,17 +60,15 @@ final class SerializingStage implements AutoCloseable {
         List<ProducerRecord<String, byte[]>> stored = (List<ProducerRecord<String, byte[]>>) batch.messages();
         List<ProducerRecord<String, byte[]>> serialized = new ArrayList<>(stored.size());
         try {
-            if (System.nanoTime() - queuedAt > RegistryClient.TIMEOUT.toNanos()) {
-                throw new RegistryUnavailableException(channel, "it responds too slowly");
+            for (ProducerRecord<String, byte[]> record : stored) {
+                if (clock.getAsLong() - queuedAt > RegistryClient.TIMEOUT.toNanos()) {
+                    break; // A slow registry is no outage. The relay sends the rest again at once.
+                }
+                serialized.add(serializer.call(values -> values.apply(record)));
             }
-            serializer.call(values -> {
-                stored.forEach(record -> serialized.add(values.apply(record)));
-                return serialized;
-            });
+            nack(batch, serialized.size(), new SendAbortedException());
         } catch (RegistryUnavailableException e) {
-            // The relay takes an IOException for an outage. A call that has timed out may still be filling the list.
-            nack(batch, 0, new IOException(e.getMessage()));
-            return;
+            nack(batch, serialized.size(), new IOException(e.getMessage())); // The relay takes that for an outage.
         } catch (OutboxException e) {
             batch.nack(serialized.size(), e);
             nack(batch, serialized.size() + 1, new SendAbortedException());

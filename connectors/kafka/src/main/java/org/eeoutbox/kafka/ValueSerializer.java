@@ -19,6 +19,7 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
+import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadFormat;
 
@@ -26,6 +27,9 @@ import org.eeoutbox.spi.PayloadFormat;
 final class ValueSerializer implements AutoCloseable {
 
     static final String ATTRIBUTE = "value.serializer";
+
+    private static final String AUTO_REGISTER = "apicurio.registry.auto-register";
+    private static final String DEREFERENCE = "apicurio.registry.dereference-schema";
 
     private final Serializer<Object> serializer;
     private final PayloadFormats formats;
@@ -84,8 +88,20 @@ final class ValueSerializer implements AutoCloseable {
     @SuppressWarnings("unchecked") // An event that it does not take fails with a ClassCastException.
     private static Serializer<Object> configured(Class<?> type, ProducerSettings settings) {
         Serializer<Object> serializer = (Serializer<Object>) Utils.newInstance(type);
-        serializer.configure(new HashMap<>(settings.properties()), false);
+        Map<String, Object> properties = ConfigProviders.resolve(settings.properties());
+        if (isApicurioAvro(type)
+                && Boolean.parseBoolean(
+                        String.valueOf(properties.get(AUTO_REGISTER)).strip())) {
+            // Version 3.1 otherwise registers a schema that has an enum or a nested record once for every event.
+            properties.putIfAbsent(DEREFERENCE, "true");
+        }
+        serializer.configure(properties, false);
         return serializer;
+    }
+
+    private static boolean isApicurioAvro(Class<?> type) {
+        return EventClasses.hierarchy(type).stream()
+                .anyMatch(each -> each.getName().equals("io.apicurio.registry.serde.avro.AvroKafkaSerializer"));
     }
 
     /** A tombstone stays as it is. */

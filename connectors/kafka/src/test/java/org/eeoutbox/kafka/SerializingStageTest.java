@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.SerializationException;
 import org.eeoutbox.internal.payload.PayloadFormats;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class SerializingStageTest {
 
     private final List<String> published = new CopyOnWriteArrayList<>();
+    private final AtomicLong clock = new AtomicLong();
 
     @Test
     void onlyTheRecordsBeforeARejectedOneArePublished() {
@@ -29,9 +32,17 @@ class SerializingStageTest {
     }
 
     @Test
-    void anOutageBlamesNoRecord() {
-        assertThat(outcomes("text/plain", "one", "unavailable", "three")).containsOnly("IOException");
-        assertThat(published).isEmpty();
+    void anOutageBlamesNoRecordAndKeepsTheFinishedOnes() {
+        assertThat(outcomes("text/plain", "one", "unavailable", "three"))
+                .containsExactly("ack", "IOException", "IOException");
+        assertThat(published).containsExactly("framed one");
+    }
+
+    @Test
+    void aSlowRegistryIsNoOutageAndTheRestIsHandedBack() {
+        assertThat(outcomes("text/plain", "slow", "slow", "three", "four"))
+                .containsExactly("ack", "ack", "SendAbortedException", "SendAbortedException");
+        assertThat(published).containsExactly("framed slow", "framed slow");
     }
 
     @Test
@@ -51,14 +62,16 @@ class SerializingStageTest {
         try (SerializingStage stage = new SerializingStage(
                 "orders",
                 () -> new ValueSerializer((topic, value) -> frame(value), formats, Map.of()),
-                this::publish)) {
+                this::publish,
+                clock::get)) {
             stage.publish(batch);
             ScriptedBatch.eventually().until(() -> batch.outcomes().size() == values.length);
         }
         return List.copyOf(batch.outcomes().values());
     }
 
-    private static byte[] frame(Object value) {
+    private byte[] frame(Object value) {
+        clock.addAndGet(value.equals("slow") ? TimeUnit.SECONDS.toNanos(6) : 0);
         return switch ((String) value) {
             case "incompatible" -> throw new SerializationException();
             case "unavailable" -> throw new UncheckedIOException(new ConnectException());

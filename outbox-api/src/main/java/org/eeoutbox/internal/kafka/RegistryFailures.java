@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,13 +15,22 @@ import org.eeoutbox.spi.EventClasses;
 
 /**
  * Decides whether the event or the schema registry has made a Kafka serializer or deserializer fail. They have no common
- * exceptions, and report a truncated payload as an {@code IOException} too. So this goes by the HTTP status, or else by where
- * the failure arose. The result has no cause, because encoders quote values.
+ * exceptions, and report a truncated payload as an {@code IOException} too. So this goes by the registry's answer, or else by
+ * where the failure arose. The result has no cause, because encoders quote values.
  */
 final class RegistryFailures {
 
-    /** The schema is invalid, unknown, incompatible or too large. */
-    private static final Set<Integer> REJECTIONS = Set.of(400, 404, 409, 413, 422);
+    /** The schema may be invalid, unknown or incompatible. A proxy, a wrong path and a read-only registry give these too. */
+    private static final Set<Integer> REJECTIONS = Set.of(400, 404, 409, 422);
+
+    private static final int TOO_LARGE = 413;
+
+    /** The names with which Apicurio's answers blame a schema. */
+    private static final Pattern APICURIO_REJECTION = Pattern.compile("((Artifact|Branch|Content|Group|Schema|Version)"
+            + "(NotFound|AlreadyExists)|RuleViolation|BadRequest|(Invalid|Unprocessable)\\w+)Exception");
+
+    /** Confluent's error codes for the same. 42205 is missing, which its read-only mode gives. */
+    private static final Pattern CONFLUENT_REJECTION = Pattern.compile("409|40[49]\\d\\d|4220[1-3]");
 
     /** Of the clients of Apicurio 3, of Confluent, and of Apicurio 2. */
     private static final List<String> STATUS_GETTERS =
@@ -48,7 +58,7 @@ final class RegistryFailures {
             if (status.isPresent()) {
                 String response = "HTTP " + status.get() + ": "
                         + shortened(read(cause, "getTitle").orElse(cause).toString());
-                return REJECTIONS.contains(status.get())
+                return blamesSchema(cause, status.get())
                         ? new OutboxPayloadException("The schema registry of channel '" + channel
                                 + "' has rejected the event's schema (" + response
                                 + "). Register the schema, or make it compatible.")
@@ -68,6 +78,18 @@ final class RegistryFailures {
                                                 .distinct()
                                                 .collect(Collectors.joining(", "))
                                         + "). Check that it is the one for the payload's format, and that the schema is registered."));
+    }
+
+    private static boolean blamesSchema(Throwable answer, int status) {
+        if (!REJECTIONS.contains(status)) {
+            return status == TOO_LARGE;
+        }
+        return read(answer, "getName")
+                .or(() -> read(answer, "getError.getName"))
+                .map(name -> APICURIO_REJECTION.matcher(name.toString()))
+                .or(() -> read(answer, "getErrorCode").map(code -> CONFLUENT_REJECTION.matcher(code.toString())))
+                .filter(Matcher::matches)
+                .isPresent();
     }
 
     static RegistryUnavailableException unavailable(String channel, Throwable failure) {

@@ -13,19 +13,26 @@ import java.util.function.Supplier;
 import org.eeoutbox.OutboxPayloadException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryClientTest {
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Has the accessor of Confluent's RestClientException. */
+    /** Has the accessors of Confluent's RestClientException. */
     public static final class HttpFailure extends Exception {
         private static final long serialVersionUID = 1L;
         private final int status;
+        private final int errorCode;
 
-        HttpFailure(int status) {
+        HttpFailure(int status, int errorCode) {
             this.status = status;
+            this.errorCode = errorCode;
+        }
+
+        public int getErrorCode() {
+            return errorCode;
         }
 
         public int getStatus() {
@@ -36,16 +43,24 @@ class RegistryClientTest {
     @ParameterizedTest
     @ValueSource(ints = {302, 401, 403, 408, 429, 500, 502, 503})
     void aRegistryThatDoesNotServeTheRequestIsUnavailable(int status) {
-        assertThatThrownBy(() -> failWith(new IllegalStateException(new HttpFailure(status))))
+        assertThatThrownBy(() -> failWith(new IllegalStateException(new HttpFailure(status, status))))
                 .isInstanceOf(RegistryUnavailableException.class)
                 .hasMessageContaining("HTTP " + status);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {404, 409, 422})
-    void aRejectedSchemaIsTheEventsFault(int status) {
-        assertThatThrownBy(() -> failWith(new IllegalStateException(new HttpFailure(status))))
+    @CsvSource({"404, 40401", "404, 40403", "409, 409", "409, 40901", "409, 42203", "422, 42201", "413, 50005"})
+    void aRejectedSchemaIsTheEventsFault(int status, int errorCode) {
+        assertThatThrownBy(() -> failWith(new IllegalStateException(new HttpFailure(status, errorCode))))
                 .isInstanceOf(OutboxPayloadException.class);
+    }
+
+    /** A wrong path, a proxy's pages, and the read-only modes of Confluent and of Apicurio's compatible API. */
+    @ParameterizedTest
+    @CsvSource({"404, 404", "404, 50005", "400, 50005", "422, 42205", "409, 0"})
+    void theSameStatusWithoutTheRegistrysVerdictIsAnOutage(int status, int errorCode) {
+        assertThatThrownBy(() -> failWith(new IllegalStateException(new HttpFailure(status, errorCode))))
+                .isInstanceOf(RegistryUnavailableException.class);
     }
 
     @Test

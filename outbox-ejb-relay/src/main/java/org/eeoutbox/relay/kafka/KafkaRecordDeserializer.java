@@ -3,6 +3,8 @@ package org.eeoutbox.relay.kafka;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -50,7 +52,9 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
         try {
             Class<?> type = Class.forName(className, false, ApplicationLoader.of(KafkaRecordDeserializer.class))
                     .asSubclass(Deserializer.class);
-            return () -> new KafkaRecordDeserializer(type, properties);
+            // As in Kafka's client, the deserializer gets the values that config providers supply.
+            return () -> new KafkaRecordDeserializer(
+                    type, new AbstractConfig(new ConfigDef(), properties, false).originals());
         } catch (ClassNotFoundException | ClassCastException | LinkageError e) {
             throw new OutboxConfigurationException("The Kafka deserializer '" + className + "' cannot be loaded (" + e
                     + "). Add its jar to the application, or correct 'mp.messaging.incoming." + channel

@@ -65,6 +65,14 @@ public class Shop {
         events.fire(order(id + "-neighbour", "spring"));
     }
 
+    @POST
+    @Path("orders/{id}/times/{count}")
+    public void placeMany(@PathParam("id") String id, @PathParam("count") int count) {
+        for (int i = 0; i < count; i++) {
+            events.fire(order(id + "-" + i % 100, "bulk"));
+        }
+    }
+
     /** Stores the row that an earlier deployment would have left. */
     @POST
     @Path("orders/{id}/stored")

@@ -29,6 +29,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -72,6 +73,8 @@ class SchemaRegistryIT {
     static void start() throws Exception {
         registry = new StandInRegistry();
         registry.start();
+        registry.login("shop", "s3cret");
+        Files.writeString(Files.createDirectory(directory.resolve("secrets")).resolve("registry"), "s3cret");
         database = Postgres.builder().fsync(false).start();
         kafka = KafkaBroker.builder().fast().start();
         for (String topic : List.of("orders", "parcels", "payments", "partner-orders", "partner-parcels")) {
@@ -107,10 +110,25 @@ class SchemaRegistryIT {
                     keys.put("incoming.partner-" + channel + ".bootstrap.servers", kafka.bootstrapServers());
                     keys.put("incoming.partner-" + channel + "." + URL, registry.url());
                     keys.put("incoming.partner-" + channel + "." + IDS_IN_HEADERS, "true");
+                    keys.putAll(login("outgoing." + channel));
+                    keys.putAll(login("incoming.partner-" + channel));
                 });
         // If this took effect, Avro would refuse the class that the record's schema names, since nobody has trusted it.
         keys.put("incoming.partner-orders.apicurio.registry.use-specific-avro-reader", "true");
         return keys;
+    }
+
+    /** The password comes from one of Kafka's config providers. */
+    private static Map<String, String> login(String channel) {
+        return Map.of(
+                channel + ".config.providers",
+                "dir",
+                channel + ".config.providers.dir.class",
+                DirectoryConfigProvider.class.getName(),
+                channel + ".apicurio.registry.auth.username",
+                "shop",
+                channel + ".apicurio.registry.auth.password",
+                "\\${dir:" + directory.resolve("secrets") + ":registry}");
     }
 
     @AfterAll
@@ -157,13 +175,38 @@ class SchemaRegistryIT {
                 .isEmpty();
         assertThat(query("SELECT description FROM effect")).isEmpty();
 
+        registry.refuseWith(409, "ReadOnlyStorageException");
         registry.overloaded(false);
+        int requests = registry.requests();
+        eventually().until(() -> registry.requests() >= requests + 12);
+        assertThat(query("SELECT id FROM outbox_quarantine UNION SELECT id FROM outbox_waiting"))
+                .isEmpty();
+
+        registry.refuseWith(0, null);
         awaitEffects(
                 "order outage 19.99 EXPRESS spring",
                 "parcel outage post 250",
                 "partner order outage 19.99 EXPRESS none",
                 "partner parcel outage post 0");
         assertThat(query("SELECT id FROM outbox_quarantine")).isEmpty();
+    }
+
+    /** Comes last, because other tests read the whole topic. Apicurio's clients refresh a schema every 30 seconds. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void thousandsOfEventsWithAnEnumTakeAHandfulOfRequests() throws Exception {
+        registry.latency(Duration.ofMillis(20));
+        int requests = registry.requests();
+        int logged = log().length();
+
+        post("orders/bulk/times/3000");
+
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(query("SELECT count(*) FROM outbox_published WHERE aggregateid LIKE 'bulk-%'"))
+                                .containsExactly("3000"));
+        assertThat(registry.requests() - requests).isLessThan(20);
+        assertThat(log().substring(logged)).doesNotContain("is unavailable");
     }
 
     @Test

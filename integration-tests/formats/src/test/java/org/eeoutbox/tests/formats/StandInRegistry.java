@@ -9,9 +9,13 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.eeoutbox.lab.Ports;
 
 /**
@@ -30,7 +34,11 @@ final class StandInRegistry implements AutoCloseable {
     private final List<Version> versions = new CopyOnWriteArrayList<>();
     private final List<String> incompatible = new CopyOnWriteArrayList<>();
     private final List<String> failedRequests = new CopyOnWriteArrayList<>();
+    private final AtomicInteger requests = new AtomicInteger();
     private volatile boolean overloaded;
+    private volatile Map<String, Object> refusal;
+    private volatile String login;
+    private volatile Duration latency = Duration.ZERO;
     private HttpServer server;
 
     String url() {
@@ -57,6 +65,28 @@ final class StandInRegistry implements AutoCloseable {
         return failedRequests;
     }
 
+    int requests() {
+        return requests.get();
+    }
+
+    void latency(Duration value) {
+        latency = value;
+    }
+
+    /** Answers each request as Apicurio reports an exception of this simple name; null ends that. */
+    void refuseWith(int status, String exception) {
+        refusal = exception == null ? null : problem(status, exception, "Refused");
+    }
+
+    /** Requests with credentials must have these. */
+    void login(String user, String password) {
+        login = "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
+    }
+
+    private static Map<String, Object> problem(int status, String exception, String title) {
+        return Map.of("status", status, "name", exception, "title", title);
+    }
+
     void rejectSchemasWith(String text) {
         incompatible.add(text);
     }
@@ -65,7 +95,15 @@ final class StandInRegistry implements AutoCloseable {
         String[] path =
                 exchange.getRequestURI().getPath().substring(ROOT.length()).split("/", -1);
         byte[] body = exchange.getRequestBody().readAllBytes();
-        if (overloaded) {
+        requests.incrementAndGet();
+        LockSupport.parkNanos(latency.toNanos());
+        Map<String, Object> refused = refusal;
+        String credentials = exchange.getRequestHeaders().getFirst("Authorization");
+        if (credentials != null && !credentials.equals(login)) {
+            respond(exchange, 401, problem(401, "UnauthorizedException", "Wrong password"));
+        } else if (refused != null) {
+            respond(exchange, (Integer) refused.get("status"), refused);
+        } else if (overloaded) {
             failedRequests.add(exchange.getRequestMethod());
             respond(exchange, 503, "text/html", "<h1>Service unavailable</h1>");
         } else if (exchange.getRequestMethod().equals("POST")) {
@@ -74,7 +112,7 @@ final class StandInRegistry implements AutoCloseable {
             // ids/contentIds/<id>/... or groups/<group>/artifacts/<artifact>/versions/<version>/...
             int id = Integer.parseInt(path[path[0].equals("ids") ? 2 : 5]);
             if (id < 1 || id > versions.size()) {
-                respond(exchange, 404, Map.of("status", 404, "title", "No content with ID " + id));
+                respond(exchange, 404, problem(404, "ContentNotFoundException", "No content with ID " + id));
             } else if (List.of(path).contains("references")) {
                 respond(exchange, 200, versions.get(id - 1).references());
             } else {
@@ -92,7 +130,10 @@ final class StandInRegistry implements AutoCloseable {
         Version version = new Version(
                 request.get("artifactId").asText(), content.get("content").asText(), content.withArray("references"));
         if (incompatible.stream().anyMatch(version.content()::contains)) {
-            respond(exchange, 409, Map.of("status", 409, "title", "Incompatible artifact: " + version.artifact()));
+            respond(
+                    exchange,
+                    409,
+                    problem(409, "RuleViolationException", "Incompatible artifact: " + version.artifact()));
             return;
         }
         if (!versions.contains(version)) {
