@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -28,8 +27,8 @@ final class RunningCalls {
         if (due.stream().noneMatch(Row::isDelayed)) {
             return due;
         }
-        Set<Key> running = new HashSet<>(sql.list(
-                Key::of,
+        Set<BlockedAggregates.Key> running = new HashSet<>(sql.list(
+                BlockedAggregates.Key::of,
                 "SELECT aggregatetype, aggregateid FROM outbox_waiting WHERE channel = ? AND shard = ?"
                         + " AND available_at > CURRENT_TIMESTAMP AND available_at <= "
                         + sql.syntax().later() + " AND reason = '" + Waiting.RUNNING + "' AND sequence IS NULL"
