@@ -2,6 +2,8 @@ package org.eeoutbox;
 
 import static org.eeoutbox.OutboxMessage.MAX_HEADERS;
 
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -70,6 +72,18 @@ final class MessageChecks {
             throw new OutboxMessageException("The headers of the event of type '" + type + "' have " + length
                     + " characters in total; the limit is " + MAX_HEADERS
                     + ". Put the content into the payload.");
+        }
+    }
+
+    static Instant timeAfter(String type, Duration delay) {
+        try {
+            return Instant.now().plus(delay);
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new OutboxMessageException(
+                    "The event of type '" + type + "' is delayed by " + delay
+                            + ", which is out of range. Give a time from " + EARLIEST + " to " + LATEST
+                            + ", or none to publish it immediately.",
+                    e);
         }
     }
 

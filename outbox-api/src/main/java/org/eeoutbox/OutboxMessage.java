@@ -3,6 +3,7 @@ package org.eeoutbox;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,6 +43,7 @@ public final class OutboxMessage {
     private final byte[] payload;
     private final Map<String, String> headers;
     private final Instant availableAt;
+    private final Duration delay;
     private final boolean cancellable;
 
     private OutboxMessage(Builder builder) {
@@ -57,14 +59,15 @@ public final class OutboxMessage {
         this.headers = builder.headers.isEmpty()
                 ? Collections.emptyMap()
                 : Collections.unmodifiableMap(new TreeMap<>(builder.headers));
-        this.availableAt = builder.availableAt;
+        this.delay = builder.delay;
+        this.availableAt = delay == null ? builder.availableAt : MessageChecks.timeAfter(type, delay);
         this.cancellable = builder.cancellable;
         MessageChecks.headers(type, headers);
         if (availableAt != null) {
             MessageChecks.delay(type, availableAt, ordered);
         } else if (cancellable) {
             throw new OutboxMessageException("The event of type '" + type + "' is cancellable, but has no time until"
-                    + " which it can be cancelled. Call availableAt().");
+                    + " which it can be cancelled. Call availableAt() or availableAfter().");
         }
     }
 
@@ -190,6 +193,7 @@ public final class OutboxMessage {
         copy.channel = channel;
         copy.payload = payload;
         copy.availableAt = availableAt;
+        copy.delay = delay;
         copy.cancellable = cancellable;
         copy.headers.putAll(headers);
         return copy;
@@ -198,10 +202,19 @@ public final class OutboxMessage {
     /**
      * When the event may leave.
      *
-     * @return empty for at once
+     * @return empty for at once; for an event with an {@link #availableAfter()} delay, an estimate by this JVM's clock
      */
     public Optional<Instant> availableAt() {
         return Optional.ofNullable(availableAt);
+    }
+
+    /**
+     * How long after it is appended the event becomes due.
+     *
+     * @return empty if it is due at once or at a fixed time
+     */
+    public Optional<Duration> availableAfter() {
+        return Optional.ofNullable(delay);
     }
 
     /**
@@ -240,7 +253,7 @@ public final class OutboxMessage {
                 channel,
                 contentType,
                 headers,
-                availableAt,
+                delay == null ? availableAt : delay,
                 cancellable);
     }
 
@@ -268,6 +281,7 @@ public final class OutboxMessage {
         private String contentType = "application/json";
         private byte[] payload;
         private Instant availableAt;
+        private Duration delay;
         private boolean cancellable;
 
         private Builder(String aggregateType, String aggregateId) {
@@ -316,6 +330,19 @@ public final class OutboxMessage {
          */
         public Builder availableAt(Instant time) {
             this.availableAt = requireNonNull(time, "time");
+            this.delay = null;
+            return this;
+        }
+
+        /**
+         * Delays the event, in place of an {@link #availableAt(Instant)} time. The due time is computed by the database's
+         * clock, so this JVM's may be wrong. Only for an {@link #unordered()} event.
+         *
+         * @param delay counts from the call that appends the message; zero or less means at once
+         * @return this
+         */
+        public Builder availableAfter(Duration delay) {
+            this.delay = requireNonNull(delay, "delay");
             return this;
         }
 

@@ -6,7 +6,6 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -54,30 +53,27 @@ final class DueTimes {
         configured
                 .or(() -> byClass.computeIfAbsent(event.getClass(), DueTimes::marked))
                 .flatMap(member -> read(member, event))
-                .ifPresent(due -> message.unordered().availableAt(due).cancellable());
+                .ifPresent(due -> schedule(message.unordered().cancellable(), due));
     }
 
-    private static Optional<Instant> read(Member member, Object event) {
+    private static Optional<?> read(Member member, Object event) {
         Object value = TextMember.valueOf(member, event, event, "the due time");
         if (value == null) {
             throw new OutboxMessageException(subject(member, event.getClass()) + " is null. Set it before firing the"
                     + " event. To publish some events at once, make it an Optional and leave that empty.");
         }
-        Optional<?> time = value instanceof Optional<?> optional ? optional : Optional.of(value);
-        try {
-            return time.map(DueTimes::instant);
-        } catch (DateTimeException | ArithmeticException e) {
-            throw new OutboxMessageException(
-                    subject(member, event.getClass()) + " is out of range. Give a time from 1970 to 9999.", e);
-        }
+        return value instanceof Optional<?> optional ? optional : Optional.of(value);
     }
 
     @SuppressWarnings("JavaUtilDate") // java.sql.Date does not support toInstant().
-    private static Instant instant(Object time) {
-        if (time instanceof Duration delay) {
-            return Instant.now().plus(delay);
+    private static void schedule(OutboxMessage.Builder message, Object due) {
+        if (due instanceof Duration delay) {
+            message.availableAfter(delay);
+        } else if (due instanceof Date date) {
+            message.availableAt(Instant.ofEpochMilli(date.getTime()));
+        } else {
+            message.availableAt(Instant.from((TemporalAccessor) due));
         }
-        return time instanceof Date date ? Instant.ofEpochMilli(date.getTime()) : Instant.from((TemporalAccessor) time);
     }
 
     private static Member named(Class<?> eventClass, String name, String key) {

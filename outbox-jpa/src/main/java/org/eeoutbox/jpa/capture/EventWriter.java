@@ -2,6 +2,8 @@ package org.eeoutbox.jpa.capture;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -15,6 +17,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.EventColumns;
@@ -37,7 +40,7 @@ final class EventWriter {
 
     private final CallerSql verbatim;
     private final CallerSql sql;
-    private final CaptureDialect dialect;
+    private final Dialect dialect;
     private final EntityCapture entities;
 
     /** A writer that uses statements only. */
@@ -140,13 +143,25 @@ final class EventWriter {
         for (PendingEvent event : events) {
             text.append(separator).append(row(event, parameters)).append(", ");
             text.append(bind("?", sequences.get(event), parameters));
-            event.message().availableAt().ifPresent(time -> {
-                text.append(", " + dialect.instantParameter() + ", '" + event.waitingReason() + "'");
-                parameters.add(time.toString());
-            });
+            if (event.isDelayed()) {
+                text.append(", " + dueTime(event, parameters) + ", '" + event.waitingReason() + "'");
+            }
             separator = "), (";
         }
         sql.update(text.append(')').toString(), parameters.toArray());
+    }
+
+    /** A delay is added to the database's time. This node's clock measures only how much of it has passed. */
+    private String dueTime(PendingEvent event, List<Object> parameters) {
+        OutboxMessage message = event.message();
+        if (message.availableAfter().isEmpty()) {
+            return bind(
+                    dialect.instantParameter(),
+                    message.availableAt().orElseThrow().toString(),
+                    parameters);
+        }
+        Duration left = message.availableAfter().get().minus(Duration.between(event.occurredAt(), Instant.now()));
+        return bind(dialect.later(), left.plusNanos(999_999).toMillis(), parameters);
     }
 
     private void insertCounted(PendingEvent event) {

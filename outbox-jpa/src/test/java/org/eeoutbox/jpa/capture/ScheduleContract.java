@@ -3,12 +3,14 @@ package org.eeoutbox.jpa.capture;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
+import org.eeoutbox.AvailableAt;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -98,6 +101,69 @@ abstract class ScheduleContract {
             business.rollback();
         }
         assertThat(publish(store)).containsExactly(TYPE + " 1");
+    }
+
+    record Reminder(@AvailableAt Duration delay) {}
+
+    /** The database's clock is a day ahead of the node's, and the transaction has run for ten minutes since it fired. */
+    @ParameterizedTest
+    @EnumSource
+    void aDelayCountsFromTheFiringByTheDatabasesClock(Provider provider) throws SQLException {
+        OutboxMessage.Builder message = delayed("1");
+        new DueTimes(Reminder.class).addTo(message, new Reminder(Duration.ofHours(1)));
+        Instant fired = Instant.now().minus(Duration.ofMinutes(10));
+        PendingEvent event =
+                new PendingEvent(UUID.randomUUID(), message.build(), fired, new ShardId(CHANNEL, 0), Map.of());
+        try (JpaApplication application = new JpaApplication(
+                provider.start(as("outbox_application"), Map.of()), schema, EntityCapture.Mode.ENTITY)) {
+            application.transaction(
+                    em -> new EventWriter(aDayAhead(TransactionSql.late(em)), schema).write(List.of(event)));
+        }
+
+        try (Connection connection = owner().getConnection()) {
+            Sql sql = schema.context().on(connection);
+            assertThat(sql.list(row -> sql.instant(row, 1), "SELECT available_at FROM outbox_waiting")
+                            .get(0))
+                    .isCloseTo(fired.plus(Duration.ofHours(25)), within(1, ChronoUnit.MINUTES));
+        }
+    }
+
+    private TransactionSql aDayAhead(TransactionSql target) {
+        String clock = schema.text("CURRENT_TIMESTAMP");
+        return new TransactionSql() {
+            @Override
+            public List<Object[]> query(String sql, Object... parameters) {
+                return target.query(shifted(sql), parameters);
+            }
+
+            @Override
+            public int update(String sql, Object... parameters) {
+                return target.update(shifted(sql), parameters);
+            }
+
+            private String shifted(String sql) {
+                return sql.replace(clock, "(" + clock + " + INTERVAL '24' HOUR)");
+            }
+        };
+    }
+
+    @Test
+    void delaysAndFixedTimesAreWrittenTogether() throws SQLException {
+        OutboxMessage[] messages = {
+            delayed("past").availableAfter(Duration.ofDays(-400)).build(),
+            delayed("now").availableAfter(Duration.ofSeconds(-1)).build().toBuilder()
+                    .build(),
+            delayed("far").availableAfter(Duration.ofDays(2_000_000)).build(),
+            delayed("fixed").availableAfter(Duration.ZERO).availableAt(FUTURE).build()
+        };
+        try (Connection connection = begin()) {
+            DirectCapture.append(connection, schema, SHARDS, messages);
+            connection.commit();
+        }
+
+        assertThat(publish(store)).containsExactlyInAnyOrder(TYPE + " past", TYPE + " now");
+        assertThat(column("SELECT aggregateid FROM outbox_waiting ORDER BY available_at"))
+                .containsExactly("fixed", "far");
     }
 
     @Test
