@@ -38,6 +38,9 @@ public final class SchemaVersions {
             Dialect dialect = Dialect.of(connection);
             Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
             dropIndex(connection, names, "outbox_audit_origin", "outbox_audit");
+            if (dialect.indexesParkedCopies(sql)) {
+                dropIndex(connection, names, "outbox_event_parked", "outbox_event");
+            }
             for (String column : List.of("copy_sequence", "origin_source", "origin_sequence")) {
                 sql.execute("ALTER TABLE outbox_audit DROP COLUMN " + column);
             }

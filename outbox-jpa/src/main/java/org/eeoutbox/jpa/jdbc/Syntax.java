@@ -106,6 +106,11 @@ public interface Syntax {
         return value instanceof UUID id ? id : UUID.fromString(value.toString());
     }
 
+    /** Whether outbox_event has the partial index outbox_event_parked. */
+    default boolean indexesParkedCopies(Sql sql) throws SQLException {
+        return false;
+    }
+
     /** Keeps the driver from loading the whole result into memory. */
     default void stream(Statement query) throws SQLException {
         query.setFetchSize(100);

@@ -171,9 +171,13 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             sql.execute(dialect.definition(names, "DROP TABLE outbox_event"));
         }
         if (!dialect.exists(connection, names, "outbox_event") && dialect.exists(connection, names, "outbox_schema")) {
-            for (String statement : new Scripts(dialect, names).statements(1)) {
-                if (statement.contains(dialect.definition(names, " outbox_event "))) {
-                    sql.execute(statement);
+            Scripts scripts = new Scripts(dialect, names);
+            int last = Math.max(1, Math.min(scripts.installed(connection), VERSION));
+            for (int version = 1; version <= last; version++) {
+                for (String statement : scripts.statements(version)) {
+                    if (statement.contains(dialect.definition(names, " outbox_event "))) {
+                        sql.execute(statement);
+                    }
                 }
             }
             LOG.log(

@@ -7,4 +7,8 @@ ALTER TABLE outbox_audit ADD COLUMN copy_sequence bigint, ADD COLUMN origin_sour
 
 CREATE INDEX outbox_audit_origin ON outbox_audit (aggregateid, origin_sequence);
 
+-- Finds an aggregate's pending copies on a consumer's channel, such as orders@billing. Other events are not in it.
+-- This comes late, because capture waits for its lock.
+CREATE INDEX outbox_event_parked ON outbox_event (aggregateid, position) WHERE channel LIKE '%@%';
+
 INSERT INTO outbox_schema (version) VALUES (5);

@@ -1,18 +1,31 @@
 package org.eeoutbox.jpa.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking.State;
 import org.eeoutbox.jpa.SchemaVersions;
+import org.eeoutbox.jpa.capture.JdbcParking;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.operations.OutboxTables.Event;
+import org.eeoutbox.jpa.store.ParkedQueue;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.ShardHash;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -25,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class ParkedQueueContract extends ParkingContract {
 
     private static final String SHOP = "/shop_%!\"";
+
+    private static final int BACKLOG = 3_000;
 
     private static OutboxMessage numbered(String source, long sequence) {
         return message(BILLING, ID, source + sequence)
@@ -78,6 +93,105 @@ abstract class ParkedQueueContract extends ParkingContract {
         parkSorted(SHOP, 18);
         fail(BILLING, Optional.empty());
         assertThat(parking.state(HELD)).isEqualTo(State.HELD);
+    }
+
+    @Test
+    void anEventOfAHeldOrNeverParkedAggregateDoesNotReadTheShardsBacklog() throws Exception {
+        parkSorted(SHOP, 3);
+        fail(BILLING, Optional.empty());
+        parkSorted(SHOP, 5);
+        deliver(BILLING);
+        int shard = addBacklog();
+
+        assertThat(rowsRead(sql -> {
+                    ParkedQueue held = new ParkedQueue(sql, HELD, shard);
+                    assertThat(held.state()).isEqualTo(State.HELD);
+                    assertThat(held.hasLater(new EventOrder(numbered(SHOP, 4).headers())))
+                            .isTrue();
+                    assertThat(held.hasLater(new EventOrder(numbered(SHOP, 6).headers())))
+                            .isFalse();
+                    assertThat(held.first(1))
+                            .map(copy -> copy.headers().get("ce.sequence"))
+                            .containsExactly("3");
+                    return assertThat(new ParkedQueue(sql, new AggregateKey(BILLING, "order", "new"), shard).state())
+                            .isEqualTo(State.EMPTY);
+                }))
+                .isLessThan(BACKLOG / 10);
+    }
+
+    @Test
+    void withThePartialIndexNoEventReadsTheShardsBacklog() throws Exception {
+        assumeTrue(schema.dialect().name().equals("postgresql"));
+        parkSorted(SHOP, 3);
+        int shard = addBacklog();
+
+        assertThat(rowsRead(sql -> {
+                    ParkedQueue draining = new ParkedQueue(sql, HELD, shard);
+                    assertThat(draining.state()).isEqualTo(State.DRAINING);
+                    assertThat(draining.hasLater(
+                                    new EventOrder(numbered(SHOP, 2).headers())))
+                            .isTrue();
+                    return assertThat(draining.first(1_000)).hasSize(1);
+                }))
+                .isLessThan(10);
+    }
+
+    /** Adds pending copies of other aggregates to the shard of the one that is parked, after statistics without them. */
+    private int addBacklog() throws SQLException {
+        int shard = ShardHash.of(HELD.type(), HELD.id(), 8);
+        List<Event> events = IntStream.range(0, BACKLOG)
+                .mapToObj(i -> Event.of("other" + i, 1))
+                .toList();
+        try (Connection writer = owner().getConnection()) {
+            tables.pending(writer, events);
+        }
+        if (schema.dialect().name().equals("postgresql")) {
+            tables.execute("ANALYZE outbox_event");
+        }
+        tables.execute("UPDATE outbox_event SET channel = '" + BILLING + "', shard = " + shard
+                + ", position = position + 1000000 WHERE channel = 'orders'");
+        return shard;
+    }
+
+    /** By the database's own counters. On InnoDB those include all tables. */
+    private long rowsRead(LocalTransaction.Work<?> work) throws SQLException {
+        assumeFalse(schema.dialect().name().equals("h2"));
+        String counters = schema.dialect().name().equals("postgresql")
+                ? "SELECT relname, seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relid = to_regclass('outbox_event')"
+                : "SHOW SESSION STATUS LIKE 'Handler_read%'";
+        return LocalTransaction.run(as("outbox_relay"), schema.context(), Duration.ofMinutes(1), sql -> {
+            work.in(sql);
+            return sql.list(row -> row.getLong(2), counters).stream()
+                    .reduce(Long::sum)
+                    .orElseThrow();
+        });
+    }
+
+    @Test
+    void aQueueIsFoundAfterItsCounterHasExpired() throws SQLException {
+        parkSorted(SHOP, 1);
+        tables.update(
+                "UPDATE outbox_schema SET applied_at = ? WHERE version = -2", Instant.parse("2020-01-01T00:00:00Z"));
+        try {
+            tables.execute("DELETE FROM outbox_aggregate");
+            assertThat(parking.state(HELD)).isEqualTo(State.DRAINING);
+        } finally {
+            tables.update("UPDATE outbox_schema SET applied_at = ? WHERE version = -2", Instant.EPOCH);
+        }
+    }
+
+    @Test
+    void theFirstCopyIsFoundWhileTheQueueResumes() {
+        UUID first = parkSorted(SHOP, 1);
+        fail(BILLING, Optional.empty());
+        parkSorted(SHOP, 2);
+        deliver(BILLING);
+        DataSource interrupted =
+                BeforeStatement.once(as("outbox_relay"), "outbox_event WHERE", () -> operations.discard(first, WHY));
+
+        assertThat(new JdbcParking(interrupted, schema, 8).first(HELD, 1))
+                .map(copy -> copy.headers().get("ce.sequence"))
+                .containsExactly("2");
     }
 
     @Test

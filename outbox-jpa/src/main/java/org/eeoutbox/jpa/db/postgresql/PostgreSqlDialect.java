@@ -222,6 +222,11 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
+    public boolean indexesParkedCopies(Sql sql) throws SQLException {
+        return sql.exists("SELECT 1 WHERE to_regclass('outbox_event_parked') IS NOT NULL");
+    }
+
+    @Override
     public boolean movesAtomically() {
         return true;
     }
