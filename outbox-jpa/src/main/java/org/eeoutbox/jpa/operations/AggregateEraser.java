@@ -31,6 +31,7 @@ final class AggregateEraser {
     private final Intent intent;
     private final AggregateKey aggregate;
     private final AggregateRows own;
+    private DetachedHistory detached = DetachedHistory.ABSENT;
 
     /** Its own channel comes first, so that none of its events is parked after the copies are gone. */
     private final List<AggregateRows> channels = new ArrayList<>();
@@ -47,6 +48,7 @@ final class AggregateEraser {
 
     Erasure run(boolean includeUnpublished) {
         EraserRole.require(transactions);
+        detached = DetachedHistory.find(transactions);
         String elsewhere = findChannels();
         Mentions mentions = new Mentions(
                 transactions,
@@ -55,7 +57,8 @@ final class AggregateEraser {
         Map<String, Long> found = count();
         boolean hasRows = !found.isEmpty();
         mentions.count().forEach((name, count) -> found.merge(name, count, Long::sum));
-        if (found.isEmpty()) {
+        boolean reachesAll = detached != DetachedHistory.FORBIDDEN;
+        if (found.isEmpty() && reachesAll) {
             return refuse("No table has data of this aggregate. Check its channel, type and id." + elsewhere, found);
         }
         if (!includeUnpublished && UnpublishedEvents.TABLES.stream().anyMatch(found::containsKey)) {
@@ -65,13 +68,14 @@ final class AggregateEraser {
                     found);
         }
         boolean floorInUse = isFloorInUse();
-        String success = (hasRows ? "The aggregate is erased." : ONLY_MENTIONS)
+        String result = hasRows ? "The aggregate is erased." : ONLY_MENTIONS;
+        String success = (reachesAll ? result : DetachedHistory.incomplete(transactions.names()))
                 + (floorInUse || count(own, AggregateRows.COUNTER) == 0
                         ? ""
                         : " If it returns, its sequence restarts at 1, so erase it in its consumers' databases too.")
                 + elsewhere;
         if (intent.dryRun()) {
-            return new Erasure(true, success, found);
+            return new Erasure(reachesAll, success, found);
         }
         record("Erasure started. Rows found: " + found);
         try {
@@ -85,7 +89,7 @@ final class AggregateEraser {
                     ? success
                     : "The erasure is incomplete: the aggregate got new data meanwhile. Stop firing its events and erase it again.";
             record(explanation + " Rows: " + erased);
-            return new Erasure(done, explanation, erased);
+            return new Erasure(done && reachesAll, explanation, erased);
         } catch (OutboxStoreException e) {
             throw new OutboxStoreException(
                     "The erasure is incomplete, and the aggregate may be blocked until you run it again. "
@@ -138,8 +142,11 @@ final class AggregateEraser {
         repeat(AggregateRows.HISTORY, session -> {
             // A replay must not copy rows while they are deleted. The final count finds earlier copies.
             session.lockAgainstOperators(rows.aggregate().channel());
-            return HistoryLookUp.run(session.sql(), lookUp -> rows.eraseHistory(lookUp, now));
+            return HistoryLookUp.run(session.sql(), lookUp -> rows.eraseHistory(lookUp, AggregateRows.HISTORY, now));
         });
+        if (detached == DetachedHistory.ERASABLE) {
+            repeat(DetachedHistory.TABLE, session -> rows.eraseHistory(session.sql(), DetachedHistory.TABLE, now));
+        }
         repeat(AggregateRows.AUDIT, session -> rows.redactAudit(session.sql()));
     }
 
@@ -164,7 +171,11 @@ final class AggregateEraser {
 
     private Map<String, Long> count() {
         Map<String, Long> counts = new TreeMap<>();
-        for (String table : AggregateRows.TABLES) {
+        List<String> tables = new ArrayList<>(AggregateRows.TABLES);
+        if (detached == DetachedHistory.ERASABLE) {
+            tables.add(DetachedHistory.TABLE);
+        }
+        for (String table : tables) {
             // The inbox does not record the channel.
             for (AggregateRows rows : table.equals(AggregateRows.INBOX) ? List.of(own) : channels) {
                 counts.merge(table, count(rows, table), Long::sum);

@@ -118,11 +118,11 @@ final class AggregateRows {
     }
 
     /** The range of times serves tables that have no index by aggregate. */
-    int eraseHistory(Sql sql, Instant until) throws SQLException {
+    int eraseHistory(Sql sql, String table, Instant until) throws SQLException {
         record Published(long position, Instant at) {}
         List<Published> page = sql.list(
                 row -> new Published(row.getLong(1), requireNonNull(sql.instant(row, 2))),
-                "SELECT position, published_at FROM " + HISTORY + KEY + " AND published_at <= ? ORDER BY position"
+                "SELECT position, published_at FROM " + table + KEY + " AND published_at <= ? ORDER BY position"
                         + sql.syntax().limit(STEP),
                 key(until));
         if (page.isEmpty()) {
@@ -130,7 +130,7 @@ final class AggregateRows {
         }
         List<Instant> times = page.stream().map(Published::at).toList();
         return sql.update(
-                "DELETE FROM " + HISTORY + KEY + " AND position BETWEEN ? AND ? AND published_at BETWEEN ? AND ?",
+                "DELETE FROM " + table + KEY + " AND position BETWEEN ? AND ? AND published_at BETWEEN ? AND ?",
                 key(
                         page.get(0).position(),
                         page.get(page.size() - 1).position(),

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
+import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.Intent;
@@ -22,14 +25,16 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
 
     Erasure run(UUID id) {
         EraserRole.require(transactions);
+        DetachedHistory detached = DetachedHistory.find(transactions);
         return transactions.run("erase event " + id, intent.dryRun(), session -> {
             ParkedCopies copies = new ParkedCopies(session.sql());
             List<EventInfo> events = new ArrayList<>();
             Finder.anywhere(session.sql(), id).ifPresent(row -> events.add(row.info()));
             events.addAll(copies.unpublished(id.toString()));
             events.addAll(copies.published(id.toString()));
-            Erasure erasure = erase(session, id, events);
-            String detail = (erasure.done() ? "" : Decision.NOTHING_DONE) + erasure.explanation();
+            Erasure erasure = erase(session, id, events, detached);
+            boolean changed = erasure.done() || erasure.rows().containsKey(AggregateRows.HISTORY);
+            String detail = (changed ? "" : Decision.NOTHING_DONE) + erasure.explanation();
             audit.about(
                     session.sql(),
                     "erase",
@@ -42,7 +47,8 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
     }
 
     /** The locks keep a replay from copying the events meanwhile. */
-    private static Erasure erase(Session session, UUID id, List<EventInfo> events) throws SQLException {
+    private Erasure erase(Session session, UUID id, List<EventInfo> events, DetachedHistory detached)
+            throws SQLException {
         Sql sql = session.sql();
         for (String channel : events.stream()
                 .map(event -> event.aggregate().channel())
@@ -69,9 +75,29 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
                             event.id(),
                             Finder.earliest(event.id())));
         }
-        return deleted == 0
-                ? new Erasure(false, "Event " + id + " is not in the outbox.", Map.of())
-                : new Erasure(
-                        true, "Event " + id + " is erased from the history.", Map.of(AggregateRows.HISTORY, deleted));
+        Map<String, Long> rows = new TreeMap<>(Map.of(AggregateRows.HISTORY, deleted));
+        if (detached == DetachedHistory.ERASABLE) {
+            rows.put(DetachedHistory.TABLE, eraseDetached(sql, id));
+        }
+        rows.values().removeIf(count -> count == 0);
+        if (detached == DetachedHistory.FORBIDDEN) {
+            return new Erasure(false, DetachedHistory.incomplete(transactions.names()), rows);
+        }
+        return rows.isEmpty()
+                ? new Erasure(false, "Event " + id + " is not in the outbox.", rows)
+                : new Erasure(true, "Event " + id + " is erased from the history.", rows);
+    }
+
+    private static long eraseDetached(Sql sql, UUID id) throws SQLException {
+        String delete = "DELETE FROM " + DetachedHistory.TABLE + " WHERE published_at >= ? AND ";
+        long deleted = sql.update(delete + "id = ?", Finder.earliest(id), id);
+        for (String channel : new ParkedCopies(sql).channels()) {
+            deleted += sql.update(
+                    delete + "channel = ? AND headers LIKE ? ESCAPE '!'",
+                    Finder.earliest(id),
+                    channel,
+                    Headers.pattern(ParkingChannel.ORIGINAL_ID, id.toString()));
+        }
+        return deleted;
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Transitions;
@@ -23,6 +24,10 @@ final class Transactions {
     Transactions(DataSource dataSource, Schema schema) {
         this.dataSource = dataSource;
         this.schema = schema;
+    }
+
+    Names names() {
+        return schema.names();
     }
 
     /** Runs one piece of work and commits it. */

@@ -209,6 +209,10 @@ public final class Transitions {
 
     /** Copies one event, if it meets a condition, and deletes the original. Returns whether it was there. */
     private boolean move(String from, UUID id, String insert, String and, Object... values) throws SQLException {
+        if (!from.equals(PENDING)) {
+            // An erasure redacts errors without the shard's lock, and a stale copy would undo that.
+            sql.exists(dialect.selectForUpdate(from + " WHERE id = ?"), id);
+        }
         Object[] parameters = Stream.concat(Stream.of(values), Stream.of(id)).toArray();
         int copied = sql.update(insert + " FROM " + from + " e WHERE id = ?" + and, parameters);
         return copied + dialect.delete(sql, from, Where.of("id = ?", id)) > 0;

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventCriteria;
@@ -37,6 +39,8 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Erasure, on every database. */
 abstract class ErasureContract extends FairnessContract {
@@ -91,6 +95,48 @@ abstract class ErasureContract extends FairnessContract {
                         "alice erase Request by [erased]",
                         "alice erase Request by [erased]");
         assertThat(eraser.erase(PERSON, true, WHY).explanation()).startsWith("No table has data");
+    }
+
+    @Test
+    void anEventThatIsUpdatedBeforeItsDeleteReachesTheHistory() throws SQLException {
+        tables.retry(Event.of("a", 1), TIME, 1);
+        List<Boolean> tried = new ArrayList<>();
+        DataSource interrupted = BeforeStatement.once(
+                as("outbox_relay"), "DELETE", () -> tried.add(redactUnlessLocked("outbox_waiting")));
+
+        Claim claim = claim(new JdbcOutboxStore(interrupted, schema, 8, true), 20);
+        assertThat(claim.settle(Outcome.published(claim.events()))).isOne();
+
+        assertThat(tried).hasSize(1);
+        assertThat(tables.rows("SELECT aggregateid FROM outbox_published")).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outbox_waiting, outbox_quarantine", "outbox_quarantine, outbox_waiting"})
+    void movingAnEventDoesNotUndoTheRedactionOfItsError(String from, String to) throws SQLException {
+        boolean skips = from.equals("outbox_waiting");
+        Event event = Event.of("a", 1);
+        tables.block(skips ? tables.retry(event, null, 1) : tables.quarantined(event, "kind", "too large"), 0, true);
+        List<Boolean> redacted = new ArrayList<>();
+        OutboxOperations interrupted = operations(
+                BeforeStatement.once(as("outbox_operator"), "DELETE", () -> redacted.add(redactUnlessLocked(from))));
+
+        assertThat((skips ? interrupted.skip(A, event.id(), WHY) : interrupted.republish(event.id(), WHY)).done())
+                .isTrue();
+
+        assertThat(redacted)
+                .as("whether the row could change between its copy and its delete")
+                .containsExactly(false);
+        assertThat(tables.rows("SELECT error FROM " + to)).containsExactly("too large");
+    }
+
+    /** An erasure would wait for the lock, and its final count would find the mention in the other table. */
+    private boolean redactUnlessLocked(String table) throws SQLException {
+        boolean free = !tables.rows(schema.dialect().selectSkipLocked(table)).isEmpty();
+        if (free) {
+            tables.execute("UPDATE " + table + " SET error = '[erased]'");
+        }
+        return free;
     }
 
     @Test

@@ -243,7 +243,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
                     .doesNotContain("Seq Scan", "Sort");
             assertThat(plan(relay, settle, relay.createArrayOf("bigint", new Long[] {1L, 9L}), 1L, 9L))
                     .containsPattern("Index Cond: .*position")
-                    .contains("Tid Scan")
+                    .containsOnlyOnce("Index Cond")
                     .doesNotContain("Seq Scan");
         }
     }

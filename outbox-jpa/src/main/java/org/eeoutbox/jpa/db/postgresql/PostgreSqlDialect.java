@@ -201,13 +201,12 @@ public final class PostgreSqlDialect implements Dialect {
         return Where.of(condition, shard.channel(), shard.shard(), positions, range.getMin(), range.getMax());
     }
 
-    /** The statement still sees the rows that it deletes. Returning them whole would copy them once more. */
+    /** The rows come from the DELETE itself, because the statement's snapshot may not see the version that it deletes. */
     @Override
     public int moveToHistory(Sql sql, String table, String columns, Where where) throws SQLException {
         return sql.update(
-                "WITH moved AS (DELETE FROM " + table + where.text() + " RETURNING ctid AS place) "
-                        + RelayDialect.intoHistory(columns) + table
-                        + " WHERE ctid = ANY(ARRAY(SELECT place FROM moved))",
+                "WITH moved AS (DELETE FROM " + table + where.text() + " RETURNING " + EventColumns.ALL + ") "
+                        + RelayDialect.intoHistory(columns) + "moved",
                 where.parameters());
     }
 
