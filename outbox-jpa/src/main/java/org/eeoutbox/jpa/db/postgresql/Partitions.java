@@ -4,16 +4,13 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.db.postgresql.PartitionRanges.Range;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -28,7 +25,6 @@ final class Partitions implements RetentionDialect.HistoryTables {
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
     private static final String DEFAULT = "outbox_published_default";
-    private static final String STEM = "outbox_published_p";
     private static final Duration LONGEST_HOURLY = Duration.ofDays(2);
     private static final int AHEAD = 3;
     private static final int LONGEST_STANDSTILL_MILLIS = 2_000;
@@ -36,8 +32,16 @@ final class Partitions implements RetentionDialect.HistoryTables {
     /** After so many turns in a row, about an hour, a partition that is always in use is emptied row by row. */
     private static final int PATIENCE = 60;
 
-    /** A partition is attached after a look through the default one, under a lock that settlements into it wait for. */
-    private static final long LARGEST_DEFAULT_TO_SCAN = 256L << 20;
+    /** Attaching a partition scans the default one, under a lock that settlements into it wait for. */
+    private static final long LARGE_DEFAULT_BYTES = 256L << 20;
+
+    /** The speed of that scan on a slow disk. */
+    private static final long BYTES_PER_SECOND = 50L << 20;
+
+    private static final Duration LONGEST_SCAN = Duration.ofHours(6);
+
+    /** Several retention runs fit into this time. */
+    private static final Duration NEXT_RUNS = Duration.ofMinutes(10);
 
     private static final Duration SOON = Duration.ofSeconds(5);
 
@@ -52,9 +56,6 @@ final class Partitions implements RetentionDialect.HistoryTables {
     private final Names names;
     private final AtomicInteger inUse = new AtomicInteger();
     private volatile boolean mayNot;
-    private volatile boolean told;
-
-    private record Sight(OffsetDateTime now, List<String> there) {}
 
     Partitions(RetentionDialect.Runner transactions, Names names) {
         this.transactions = transactions;
@@ -70,14 +71,12 @@ final class Partitions implements RetentionDialect.HistoryTables {
     @Override
     public List<String> rotate(Duration retention, Instant before, RetentionDialect.Archiver archiver)
             throws SQLException {
-        Optional<Sight> sight =
-                Optional.of(transactions.read(sql -> new Sight(sql.now().atOffset(ZoneOffset.UTC), partitions(sql))));
+        PartitionRanges ranges = transactions.read(sql -> PartitionRanges.read(sql, names));
         List<String> toEmpty = new ArrayList<>(List.of(DEFAULT));
-        if (sight.isPresent() && !retention.isZero() && !mayNot) {
-            ChronoUnit width = retention.compareTo(LONGEST_HOURLY) <= 0 ? ChronoUnit.HOURS : ChronoUnit.DAYS;
-            makeAhead(sight.get().now(), sight.get().there(), width);
+        if (!retention.isZero() && !mayNot) {
+            makeAhead(ranges, retention.compareTo(LONGEST_HOURLY) <= 0 ? ChronoUnit.HOURS : ChronoUnit.DAYS);
         }
-        List<String> used = sight.isPresent() ? dropOld(sight.get().there(), before, archiver) : List.of();
+        List<String> used = dropOld(ranges.ours(), before, archiver);
         if (used.isEmpty()) {
             inUse.set(0);
         } else if (inUse.incrementAndGet() > PATIENCE) {
@@ -96,7 +95,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
             throws SQLException {
         List<String> used = new ArrayList<>();
         for (String partition : there) {
-            if (end(partition).toInstant().isBefore(before) && !drop(partition, archiver)) {
+            if (PartitionRanges.end(partition).isBefore(before) && !drop(partition, archiver)) {
                 used.add(partition);
             }
         }
@@ -107,37 +106,122 @@ final class Partitions implements RetentionDialect.HistoryTables {
      * No partition begins before what is being settled now: those rows have found their place in the default one, and
      * PostgreSQL refuses them if it is taken from them.
      */
-    private void makeAhead(OffsetDateTime now, List<String> there, ChronoUnit width) throws SQLException {
-        OffsetDateTime soon = now.plus(SOON);
-        OffsetDateTime first = soon.truncatedTo(width);
-        for (int i = 0; i <= AHEAD && !mayNot; i++) {
-            OffsetDateTime start = first.plus(i, width);
-            if (there.stream()
-                    .noneMatch(partition ->
-                            !start(partition).isAfter(start) && end(partition).isAfter(start))) {
-                make(start, start.isBefore(soon) ? soon : start, width);
+    private void makeAhead(PartitionRanges ranges, ChronoUnit width) throws SQLException {
+        Instant soon = ranges.now().plus(SOON);
+        Instant until = soon.truncatedTo(width).plus(AHEAD + 1, width);
+        List<Range> missing = ranges.missing(soon, until, width);
+        if (missing.isEmpty()) {
+            return;
+        }
+        String size = "SELECT pg_relation_size(to_regclass('" + DEFAULT + "'))";
+        long bytes =
+                transactions.run(sql -> sql.first(row -> row.getLong(1), size).orElseThrow());
+        if (bytes < LARGE_DEFAULT_BYTES) {
+            for (int i = 0; i < missing.size() && !mayNot; i++) {
+                make(missing.get(i), this::attach);
             }
+            return;
+        }
+        // Each scan makes readers of the history wait, so a run has only one.
+        Duration scan = Duration.ofSeconds(bytes / BYTES_PER_SECOND);
+        boolean pausesRelays = ranges.containing(ranges.now()).isEmpty();
+        Optional<Range> next = pausesRelays
+                ? firstAfterScan(scan, ranges, width)
+                : ranges.missing(soon.plus(scan), until, width).stream().findFirst();
+        if (next.isPresent()) {
+            make(next.get(), (sql, range) -> attachAfterLongScan(sql, range, pausesRelays));
         }
     }
 
-    private void make(OffsetDateTime period, OffsetDateTime from, ChronoUnit width) throws SQLException {
-        String name = STEM + text(period, width);
-        OffsetDateTime end = period.plus(1, width);
+    /**
+     * Relays wait for the scan only while they settle into the default partition, and they should wait once. So the first
+     * partition lasts until its successor can be attached, and no other is attached before it has begun.
+     */
+    private static Optional<Range> firstAfterScan(Duration scan, PartitionRanges ranges, ChronoUnit width) {
+        Instant from = ranges.now().plus(SOON).plus(scan);
+        Instant until = from.truncatedTo(width).plus(2, width);
+        if (!ranges.nextStart(ranges.now()).isAfter(until)) {
+            return Optional.empty();
+        }
+        List<Range> missing = ranges.missing(from, until, width);
+        return missing.stream()
+                .filter(range -> range.to().isAfter(from.plus(scan).plus(NEXT_RUNS)))
+                .findFirst()
+                .or(() -> missing.stream().reduce((first, second) -> second));
+    }
+
+    private void attach(Sql sql, Range range) throws SQLException {
+        create(sql, range);
+        sql.execute(attachment(range));
+    }
+
+    private void attachAfterLongScan(Sql sql, Range range, boolean pausesRelays) throws SQLException {
+        // The scan would fail on such a row, at every run. This query uses an index.
+        String rows = "SELECT published_at FROM " + DEFAULT + " WHERE published_at >= ? AND published_at < ?"
+                + " ORDER BY published_at LIMIT 1";
+        if (sql.exists(rows, range.from(), range.to())) {
+            return;
+        }
+        create(sql, range);
+        if (pausesRelays) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-122 outbox_published_default is large. Publishing pauses once, while PostgreSQL scans it to"
+                            + " attach the partition {0}. Capture continues, and no action is needed.",
+                    names.value(range.name()));
+        }
+        // A timeout that is meant for the application's queries would cancel the scan at every run.
+        sql.execute("SET LOCAL statement_timeout = 0");
+        sql.allowing(LONGEST_SCAN, slow -> {
+            slow.execute(attachment(range));
+            return true;
+        });
+    }
+
+    private void create(Sql sql, Range range) throws SQLException {
+        limitLocks(sql, 100);
+        sql.execute("CREATE TABLE " + range.name() + " (LIKE outbox_published INCLUDING ALL)");
+        // As the default one has it, for the case that its rows are deleted one by one.
+        sql.execute("ALTER TABLE " + range.name() + " REPLICA IDENTITY FULL");
+        giveToOwnerOfHistory(sql, range.name());
+    }
+
+    /** Other applications' relays must be able to index and drop it too. It stays the user's if only that may create tables. */
+    private void giveToOwnerOfHistory(Sql sql, String table) throws SQLException {
+        String owner = sql.strings(
+                        "SELECT CAST(relowner AS regrole) FROM pg_class WHERE oid = to_regclass('outbox_published')")
+                .get(0);
+        Savepoint before = sql.connection().setSavepoint();
+        try {
+            Sql.verbatim(sql.connection())
+                    .execute(sql.translation().apply("ALTER TABLE " + table) + " OWNER TO " + owner);
+        } catch (SQLException e) {
+            if (!NO_RIGHT.equals(e.getSQLState())) {
+                throw e;
+            }
+            sql.connection().rollback(before);
+        }
+    }
+
+    private static String attachment(Range range) {
+        return "ALTER TABLE outbox_published ATTACH PARTITION " + range.name() + " FOR VALUES FROM ('" + range.from()
+                + "') TO ('" + range.to() + "')";
+    }
+
+    private interface Attachment {
+        void run(Sql sql, Range range) throws SQLException;
+    }
+
+    private void make(Range range, Attachment attachment) throws SQLException {
+        String name = range.name();
         try {
             transactions.alone(sql -> {
-                if (defaultIsSmall(sql)) {
-                    limitLocks(sql, 100);
-                    sql.execute("CREATE TABLE " + name + " (LIKE outbox_published INCLUDING ALL)");
-                    // As the default one has it, for the case that its rows are deleted one by one.
-                    sql.execute("ALTER TABLE " + name + " REPLICA IDENTITY FULL");
-                    sql.execute("ALTER TABLE outbox_published ATTACH PARTITION " + name + " FOR VALUES FROM ('" + from
-                            + "') TO ('" + end + "')");
-                }
+                attachment.run(sql, range);
                 return true;
             });
         } catch (SQLException e) {
             switch (String.valueOf(e.getSQLState())) {
-                // The last is one that begins within a partition of another width.
+                // An overlap means that another node has just created a partition of another width.
                 case LOCK_NOT_FREE, ROWS_IN_DEFAULT, OVERLAP ->
                     LOG.log(System.Logger.Level.DEBUG, "{0} will be created later.", name);
                 case MADE_BY_ANOTHER -> LOG.log(System.Logger.Level.DEBUG, "Another node has created {0}.", name);
@@ -152,19 +236,6 @@ final class Partitions implements RetentionDialect.HistoryTables {
                 default -> throw e;
             }
         }
-    }
-
-    private boolean defaultIsSmall(Sql sql) throws SQLException {
-        boolean small = sql.exists(
-                "SELECT 1 WHERE pg_relation_size(to_regclass('" + DEFAULT + "')) < " + LARGEST_DEFAULT_TO_SCAN);
-        if (!small && !told) {
-            told = true;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "OUTBOX-122 outbox_published_default is too large to add partitions; old rows are"
-                            + " deleted one by one. Replace it (docs/operations/README.md).");
-        }
-        return small;
     }
 
     /** Others wait behind a lock that is waited for, and behind one that a frozen process has. */
@@ -184,7 +255,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
                 Savepoint before = sql.connection().setSavepoint();
                 drop(sql, partition);
                 sql.connection().rollback(before);
-                archiver.archive(sql, partition, end(partition).toInstant());
+                archiver.archive(sql, partition, PartitionRanges.end(partition));
                 drop(sql, partition);
                 return true;
             });
@@ -213,40 +284,5 @@ final class Partitions implements RetentionDialect.HistoryTables {
         limitLocks(sql, 50);
         sql.execute("LOCK TABLE outbox_published IN ACCESS EXCLUSIVE MODE");
         sql.execute("DROP TABLE " + partition);
-    }
-
-    /** The partitions that were made here, in the scripts' names. */
-    private List<String> partitions(Sql sql) throws SQLException {
-        String stem = names.value(STEM);
-        String query = "SELECT c.relname FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid"
-                + " WHERE i.inhparent = to_regclass('outbox_published') ORDER BY c.relname";
-        return sql.strings(query).stream()
-                .filter(name -> name.matches(Pattern.quote(stem) + "(\\d{8}|\\d{10})"))
-                .map(name -> STEM + name.substring(stem.length()))
-                .toList();
-    }
-
-    private static String text(OffsetDateTime start, ChronoUnit width) {
-        String day = String.format(
-                Locale.ROOT, "%04d%02d%02d", start.getYear(), start.getMonthValue(), start.getDayOfMonth());
-        return width == ChronoUnit.HOURS ? day + String.format(Locale.ROOT, "%02d", start.getHour()) : day;
-    }
-
-    private static OffsetDateTime start(String partition) {
-        String digits = partition.substring(STEM.length());
-        return OffsetDateTime.of(
-                Integer.parseInt(digits.substring(0, 4)),
-                Integer.parseInt(digits.substring(4, 6)),
-                Integer.parseInt(digits.substring(6, 8)),
-                digits.length() == 10 ? Integer.parseInt(digits.substring(8)) : 0,
-                0,
-                0,
-                0,
-                ZoneOffset.UTC);
-    }
-
-    private static OffsetDateTime end(String partition) {
-        boolean hourly = partition.length() == STEM.length() + 10;
-        return hourly ? start(partition).plusHours(1) : start(partition).plusDays(1);
     }
 }
