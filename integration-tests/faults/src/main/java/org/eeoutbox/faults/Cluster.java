@@ -117,14 +117,19 @@ final class Cluster implements AutoCloseable {
     /** Starts the database and what the consumers need, and returns the consumers' system properties. */
     private Map<String, String> prepare(DatabaseProduct product) throws SQLException {
         database = opened(startDatabase(product));
-        new Schema(dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
-        new Tables(dataSource()).create();
+        accounts().createOwner();
+        DataSource owner = accounts().of(Accounts.OWNER);
+        new Schema(owner, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        new Tables(owner).create();
+        if (consumers.areDeployed()) {
+            new EffectTable(owner).create();
+        }
+        if (hasParkingOutages()) {
+            ParkingOutages.install(owner);
+        }
+        accounts().createUsers();
         if (!consumers.areDeployed()) {
             return Map.of();
-        }
-        new EffectTable(dataSource()).create();
-        if (hasParkingOutages()) {
-            ParkingOutages.install(dataSource());
         }
         downstream = opened(new Downstream());
         return consumers.properties(downstream.port());
@@ -167,6 +172,11 @@ final class Cluster implements AutoCloseable {
         return consumers.parkEvents() && database.product() == DatabaseProduct.POSTGRESQL;
     }
 
+    Accounts accounts() {
+        return new Accounts(database);
+    }
+
+    /** The superuser's, for checks and faults. The outbox's own code runs as one of the {@link #accounts}. */
     DataSource dataSource() {
         return database.dataSource();
     }

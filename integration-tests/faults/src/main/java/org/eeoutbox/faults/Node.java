@@ -50,8 +50,10 @@ final class Node implements AutoCloseable {
         this.database = database;
         this.broker = broker;
         this.product = databaseServer.product();
-        this.resource =
-                throughProxy(JdbcResource.of("jdbc/ledger", databaseServer)).validating();
+        this.resource = throughProxy(JdbcResource.of("jdbc/ledger", databaseServer))
+                .with("user", Accounts.NODE)
+                .with("password", Accounts.PASSWORD)
+                .validating();
     }
 
     /** Without a timeout of the driver a thread waits for ever on a connection that is half open. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.eeoutbox.faults.Tables.GivenUp;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
@@ -101,15 +102,16 @@ final class Run {
                 .toList();
         tables.open(accounts);
         Clients clients = clients(plan.seed(), name, accounts);
-        OperationsDatabase operations = new OperationsDatabase(
-                cluster.dataSource(), new Schema(cluster.dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT));
+        DataSource operator = cluster.accounts().of(Accounts.OPERATOR);
+        OperationsDatabase operations =
+                new OperationsDatabase(operator, new Schema(operator, Schema.Mode.VALIDATE, TableNames.DEFAULT));
         Operators operators = new Operators(tables, operations, name, plan.seed(), cluster.consumers());
         consumers = cluster.consumers().areDeployed()
                 ? new ConsumerRun(cluster, plan, name, operations.as("on-call-" + name))
                 : null;
         boolean calm;
         List<Write> writes;
-        try (Cleaner cleaner = new Cleaner(cluster.dataSource(), load.history())) {
+        try (Cleaner cleaner = new Cleaner(cluster.accounts().of(Accounts.NODE), load.history())) {
             long begun = System.nanoTime();
             cleaner.start();
             operators.start();
