@@ -16,6 +16,11 @@ class MySqlParkingIT extends LocalRowContract {
     }
 
     @Override
+    DataSource asEraser() {
+        return SERVER.as("outbox_operator", "outbox_eraser");
+    }
+
+    @Override
     DataSource as(String role) {
         return SERVER.as(role);
     }

@@ -55,10 +55,7 @@ abstract class ParkingContract extends ReservationContract {
     OutboxOperations eraser;
 
     /** Connects with the roles outbox_operator and outbox_eraser. */
-    DataSource asEraser() throws SQLException {
-        tables.execute("GRANT outbox_operator TO outbox_eraser");
-        return as("outbox_eraser");
-    }
+    abstract DataSource asEraser();
 
     @BeforeEach
     void openChannels() throws SQLException {

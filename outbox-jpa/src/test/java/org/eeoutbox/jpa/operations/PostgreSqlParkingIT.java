@@ -22,6 +22,11 @@ class PostgreSqlParkingIT extends LocalRowContract {
     }
 
     @Override
+    DataSource asEraser() {
+        return postgres.as("outbox_operator", "outbox_eraser");
+    }
+
+    @Override
     DataSource as(String role) {
         return postgres.as(role);
     }
