@@ -92,9 +92,11 @@ public final class MariaDb implements DatabaseServer {
         checksPrivileges = true;
         try (Connection connection = dataSource().getConnection();
                 Statement statement = connection.createStatement()) {
+            // A new server lets everybody do everything in the database "test".
+            statement.execute("DELETE FROM mysql.db WHERE user IN ('', 'PUBLIC')");
             statement.execute("FLUSH PRIVILEGES");
-            statement.execute(
-                    "GRANT ALL ON *.* TO root@'127.0.0.1' IDENTIFIED BY '" + password() + "' WITH GRANT OPTION");
+            statement.execute("ALTER USER root@localhost IDENTIFIED BY '" + password() + "'");
+            statement.execute("DROP USER IF EXISTS ''@localhost");
         } catch (SQLException e) {
             throw new IllegalStateException("Cannot turn on the privilege checks of " + jdbcUrl(), e);
         }
