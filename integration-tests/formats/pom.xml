@@ -18,7 +18,6 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Apicurio's dependencies do not converge. Maven resolves them as it would in a user's application. -->
     <enforcer.skip>true</enforcer.skip>
-    <apicurio.version>3.1.7</apicurio.version>
   </properties>
 
   <dependencies>
@@ -62,6 +61,12 @@
     <dependency>
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-lab</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro-compiler</artifactId>
+      <version>${avro.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

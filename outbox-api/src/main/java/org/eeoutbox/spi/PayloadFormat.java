@@ -88,4 +88,17 @@ public interface PayloadFormat extends PayloadSerializer {
         throw new OutboxPayloadException("The format '" + name() + "' cannot convert a "
                 + value.getClass().getName() + ". Implement its method fromKafkaValue.");
     }
+
+    /**
+     * Like {@link #fromKafkaValue(Object, Class)}, for a format that needs the record's bytes because a deserializer loses
+     * information. The outbox calls this method if it has run the deserializer itself.
+     *
+     * @param value the deserializer's result
+     * @param record the deserializer's input, which must not be changed
+     * @param type a {@linkplain #isGenerated generated} class
+     * @return an instance of that class; by default, the result of the other method
+     */
+    default Object fromKafkaValue(Object value, byte[] record, Class<?> type) {
+        return fromKafkaValue(value, type);
+    }
 }

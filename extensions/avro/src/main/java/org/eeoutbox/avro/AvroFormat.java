@@ -1,17 +1,10 @@
 package org.eeoutbox.avro;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.avro.generic.GenericDatumReader;
-import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.generic.IndexedRecord;
-import org.apache.avro.io.DecoderFactory;
-import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificDatumWriter;
 import org.apache.avro.specific.SpecificRecordBase;
 import org.eeoutbox.internal.payload.FormatMismatchException;
@@ -24,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AvroFormat implements PayloadFormat {
 
-    private final Map<Class<?>, GeneratedModel> models = new ConcurrentHashMap<>();
+    private final Map<Class<?>, RecordConverter> converters = new ConcurrentHashMap<>();
     private final Containers containers = new Containers();
 
     /** For the service loader. */
@@ -52,7 +45,7 @@ public final class AvroFormat implements PayloadFormat {
 
     @Override
     public Set<Class<?>> parts(Class<?> type) {
-        return model(type).parts();
+        return GeneratedModel.of(type).parts();
     }
 
     @Override
@@ -63,13 +56,13 @@ public final class AvroFormat implements PayloadFormat {
 
     @Override
     public Object deserialize(byte[] payload, Class<?> type) {
-        return containers.read(payload, model(type)::reader);
+        return fromKafkaValue(containers.read(payload), type);
     }
 
     /** A generic record keeps the schema that the event was fired with, and needs no class. */
     @Override
     public Object toKafkaValue(byte[] payload, @Nullable Class<?> type) {
-        return containers.read(payload, GenericDatumReader::new);
+        return containers.read(payload);
     }
 
     @Override
@@ -79,20 +72,8 @@ public final class AvroFormat implements PayloadFormat {
                     + value.getClass().getName() + ", and the consumer takes " + type.getName()
                     + ". Configure the channel with a deserializer for Avro.");
         }
-        // Avro resolves schemas only while it decodes.
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            new GenericDatumWriter<>(record.getSchema())
-                    .write(record, EncoderFactory.get().directBinaryEncoder(bytes, null));
-            return model(type)
-                    .reader(record.getSchema())
-                    .read(null, DecoderFactory.get().binaryDecoder(bytes.toByteArray(), null));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private GeneratedModel model(Class<?> type) {
-        return models.computeIfAbsent(type, GeneratedModel::of);
+        return converters
+                .computeIfAbsent(type, key -> new RecordConverter(GeneratedModel.of(key)))
+                .convert(record);
     }
 }

@@ -9,10 +9,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileConstants;
 import org.apache.avro.file.DataFileWriter;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.IndexedRecord;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DatumReader;
@@ -34,7 +35,7 @@ final class Containers {
 
     private static final int MAX_SCHEMAS = 256;
 
-    private final Map<String, Schema> schemas = new ConcurrentHashMap<>();
+    private final Map<String, DatumReader<Object>> readers = new ConcurrentHashMap<>();
 
     static byte[] write(IndexedRecord record, DatumWriter<IndexedRecord> writer) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -49,7 +50,8 @@ final class Containers {
         return bytes.toByteArray();
     }
 
-    Object read(byte[] payload, Function<Schema, DatumReader<Object>> readers) {
+    /** Returns a generic record with the writer's schema, whose logical types are not converted. */
+    Object read(byte[] payload) {
         int magic = DataFileConstants.MAGIC.length;
         if (!Arrays.equals(Arrays.copyOf(payload, magic), DataFileConstants.MAGIC)) {
             throw new FormatMismatchException("The payload is not an Avro object container. If a schema registry's"
@@ -61,8 +63,8 @@ final class Containers {
             in.skipFixed(DataFileConstants.SYNC_SIZE);
             require(metadata.getOrDefault(DataFileConstants.CODEC, "null").equals("null") && in.readLong() == 1);
             in.readLong(); // The block's size.
-            Object record = readers.apply(schema(metadata.getOrDefault(DataFileConstants.SCHEMA, "")))
-                    .read(null, in);
+            Object record =
+                    reader(metadata.getOrDefault(DataFileConstants.SCHEMA, "")).read(null, in);
             in.skipFixed(DataFileConstants.SYNC_SIZE);
             require(in.isEnd());
             return record;
@@ -81,12 +83,15 @@ final class Containers {
         return metadata;
     }
 
-    private Schema schema(String json) {
-        if (schemas.size() > MAX_SCHEMAS) {
-            schemas.clear();
+    private DatumReader<Object> reader(String json) {
+        if (readers.size() > MAX_SCHEMAS) {
+            readers.clear();
         }
-        return schemas.computeIfAbsent(
-                json, text -> new Schema.Parser().setValidateDefaults(false).parse(text));
+        return readers.computeIfAbsent(json, text -> {
+            Schema schema = new Schema.Parser().setValidateDefaults(false).parse(text);
+            // The shared GenericData has the application's conversions, and would keep each schema for ever.
+            return new GenericDatumReader<>(schema, schema, new GenericData());
+        });
     }
 
     private static void require(boolean valid) {

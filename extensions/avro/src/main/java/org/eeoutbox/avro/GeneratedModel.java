@@ -4,11 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.apache.avro.Schema;
-import org.apache.avro.io.DatumReader;
 import org.apache.avro.specific.SpecificData;
-import org.apache.avro.specific.SpecificDatumReader;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,15 +62,8 @@ final class GeneratedModel extends SpecificData {
         return parts;
     }
 
-    /** Avro's Java library ignores the names of records, so it would read another event's fields into this class. */
-    DatumReader<Object> reader(Schema writer) {
-        if (!writer.getName().equals(schema.getName()) && !schema.getAliases().contains(writer.getFullName())) {
-            throw new FormatMismatchException(
-                    "The payload is another Avro record than " + schema.getFullName()
-                            + ". Select the consumer's events with @ConsumedEvent, or add the old name to the schema's aliases.");
-        }
-        LogicalTypeCheck.require(writer, schema);
-        return new SpecificDatumReader<>(writer, schema, this);
+    Schema schema() {
+        return schema;
     }
 
     @Override

@@ -1,8 +1,9 @@
 package org.eeoutbox.protobuf;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,9 +60,20 @@ public final class ProtobufFormat implements PayloadFormat {
             throw new FormatMismatchException("The payload is not a plain Protobuf message. If a schema registry's"
                     + " serializer has written it, set the incoming channel's 'value.deserializer'.");
         }
+        return parse(payload, type, null);
+    }
+
+    private Message parse(byte[] payload, Class<?> type, @Nullable Descriptor writer) {
+        Message prototype = prototype(type);
         try {
-            return prototype(type).getParserForType().parseFrom(payload);
-        } catch (InvalidProtocolBufferException e) {
+            WireCheck.require(payload, prototype.getDescriptorForType(), writer);
+            Message message = prototype.getParserForType().parsePartialFrom(payload);
+            if (!message.isInitialized()) {
+                throw new FormatMismatchException("The Protobuf message lacks the required fields "
+                        + message.findInitializationErrors() + ". Make them optional in the consumer's schema.");
+            }
+            return message;
+        } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
@@ -78,10 +90,15 @@ public final class ProtobufFormat implements PayloadFormat {
 
     @Override
     public Object fromKafkaValue(Object value, Class<?> type) {
+        return fromKafkaValue(value, new byte[0], type);
+    }
+
+    @Override
+    public Object fromKafkaValue(Object value, byte[] record, Class<?> type) {
         String expected = prototype(type).getDescriptorForType().getName();
         if (value instanceof Message message
                 && message.getDescriptorForType().getName().equals(expected)) {
-            return deserialize(message.toByteArray(), type);
+            return parse(RegistryRecords.body(message, record), type, message.getDescriptorForType());
         }
         throw new FormatMismatchException("The deserializer has not returned a Protobuf message named " + expected
                 + ". Check the channel's 'value.deserializer', or select the consumer's events with @ConsumedEvent.");

@@ -17,6 +17,10 @@ import org.eeoutbox.spi.broker.RecordDeserializer;
 /** Applies a channel's own deserializer to received records, and to their parked copies. Thread-safe. */
 final class ChannelDeserializer implements AutoCloseable {
 
+    /** The deserializer's result, and the bytes that it has read. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Deserialized(Object value, byte[] record) {}
+
     /** A parked copy has its record's details as headers with this prefix. */
     private static final String PARKED = "outbox.";
 
@@ -37,8 +41,8 @@ final class ChannelDeserializer implements AutoCloseable {
             return event;
         }
         Map<String, byte[]> headers = headers(event.metadata(), details);
-        return new Envelope(
-                event.metadata(), client.call(deserializer -> deserializer.deserialize(topic, headers, value)));
+        Object result = client.call(deserializer -> deserializer.deserialize(topic, headers, value));
+        return new Envelope(event.metadata(), new Deserialized(result, value));
     }
 
     private static Map<String, String> details(EventMetadata event) {

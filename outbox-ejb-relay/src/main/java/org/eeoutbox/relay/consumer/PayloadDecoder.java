@@ -23,6 +23,7 @@ import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.relay.consumer.ChannelDeserializer.Deserialized;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadFormat;
@@ -37,8 +38,7 @@ final class PayloadDecoder {
             + " It and its parts must be plain records, or have a public or protected constructor without"
             + " parameters, or one marked @JsonbCreator (with Jackson, @JsonCreator)."
             + " Formats other than JSON need a PayloadDeserializer bean, or a PayloadFormat such as outbox-avro.";
-    private static final String FORMAT_ADVICE = "It is damaged, or its schema is incompatible with that of the class."
-            + " With Avro, a field that the producer lacks needs a default.";
+    private static final String FORMAT_ADVICE = "It is damaged, or its schema is incompatible with that of the class.";
 
     private record Step(String type, int fromVersion) {}
 
@@ -66,7 +66,7 @@ final class PayloadDecoder {
     /** Version 0 reads the payload as it is. A tombstone gives null. */
     @Nullable
     Object decode(Envelope event, Type type, int version) {
-        Object payload = event.payload();
+        Object payload = event.payload() instanceof Deserialized result ? result.value() : event.payload();
         if (!(payload instanceof byte[] received)) {
             if (payload == null || ConsumerMethod.raw(type).isInstance(payload)) {
                 return payload;
@@ -74,8 +74,13 @@ final class PayloadDecoder {
             Optional<PayloadFormat> generated = formats.ofGenerated(ConsumerMethod.raw(type));
             if (generated.isPresent()) {
                 requireNotNewer(event.metadata(), version);
+                Class<?> target = ConsumerMethod.raw(type);
                 return parse(
-                        type, FORMAT_ADVICE, () -> generated.get().fromKafkaValue(payload, ConsumerMethod.raw(type)));
+                        type,
+                        FORMAT_ADVICE,
+                        () -> event.payload() instanceof Deserialized result
+                                ? generated.get().fromKafkaValue(payload, result.record(), target)
+                                : generated.get().fromKafkaValue(payload, target));
             }
             throw new OutboxPayloadException(
                     "The connector delivered a " + payload.getClass().getName() + ", and the consumer takes "

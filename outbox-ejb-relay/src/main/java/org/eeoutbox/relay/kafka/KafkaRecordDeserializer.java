@@ -27,8 +27,18 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
             "schema.reflection", "false",
             "derive.type", "false");
 
-    /** Apicurio's other provider works by reflection. */
+    /** With this, Confluent's deserializer parses every record as one class, and reports a damaged one as a wrong setting. */
+    private static final String CONFLUENT_CLASS = "specific.protobuf.value.type";
+
+    /** The same for Apicurio's. It needs the class only if it is told that records do not name their message. */
+    private static final String APICURIO_CLASS = "apicurio.registry.deserializer.value.return-class";
+
+    private static final String READS_NAME = "apicurio.registry.serde.read-type-ref";
+
+    /** Apicurio's default provider confuses schemas of the same shape, and its other one works by reflection. */
     private static final String DATUM_PROVIDER = "apicurio.registry.avro-datum-provider";
+
+    private static final String OWN_DATUM_PROVIDER = "org.eeoutbox.avro.internal.ApicurioDatumProvider";
 
     /** Apicurio's Protobuf deserializer loads the class that this header names. */
     private static final String CLASS_HEADER = "apicurio.value.msgType";
@@ -41,7 +51,17 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
     private KafkaRecordDeserializer(Class<?> type, Map<String, Object> configured) {
         Map<String, Object> properties = new HashMap<>(configured);
         properties.putAll(GENERIC);
-        properties.remove(DATUM_PROVIDER);
+        properties.remove(CONFLUENT_CLASS);
+        if (Boolean.parseBoolean(String.valueOf(properties.getOrDefault(READS_NAME, true)))) {
+            properties.remove(APICURIO_CLASS);
+        }
+        try {
+            properties.put(
+                    DATUM_PROVIDER,
+                    Class.forName(OWN_DATUM_PROVIDER, false, ApplicationLoader.of(KafkaRecordDeserializer.class)));
+        } catch (ClassNotFoundException | LinkageError e) { // The application lacks outbox-avro or Apicurio.
+            properties.remove(DATUM_PROVIDER);
+        }
         this.classHeader = String.valueOf(properties.getOrDefault(CLASS_HEADER_KEY, CLASS_HEADER));
         this.deserializer = (Deserializer<?>) Utils.newInstance(type);
         deserializer.configure(properties, false);

@@ -27,6 +27,11 @@ final class StandInRegistry implements AutoCloseable {
     private static final String ROOT = "/apis/registry/v3/";
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    static {
+        // Otherwise each response waits 40 ms for a delayed ack.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
     /** Its place in the list, counted from 1, is its version and all its ids. */
     private record Version(String artifact, String content, JsonNode references) {}
 
@@ -93,7 +98,7 @@ final class StandInRegistry implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         String[] path =
-                exchange.getRequestURI().getPath().substring(ROOT.length()).split("/", -1);
+                exchange.getRequestURI().getRawPath().substring(ROOT.length()).split("/", -1);
         byte[] body = exchange.getRequestBody().readAllBytes();
         requests.incrementAndGet();
         LockSupport.parkNanos(latency.toNanos());

@@ -1,0 +1,5 @@
+/** Not part of the API. */
+@NullMarked
+package org.eeoutbox.avro.internal;
+
+import org.jspecify.annotations.NullMarked;
