@@ -21,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
  * deployment. The time is compared with the database's clock, and one in the past means the relay's next poll.
  *
  * <p>A null value makes {@code fire} throw {@link OutboxMessageException}. To schedule only some events of a class, use an
- * {@link java.util.Optional} of one of those types: if it is empty, the event is an ordinary one.
+ * {@link java.util.Optional} of one of those types: if it is empty, the event is an ordinary one. So is a generated Avro or Protobuf
+ * event whose field is unset. Protobuf's {@code Timestamp} and {@code Duration} count as the JDK's types.
  *
  * <p>A scheduled event has no sequence number, whatever {@link Outboxed#ordered()} says. It therefore does not hold up its
  * aggregate's later events, and its cancellation leaves no gap.

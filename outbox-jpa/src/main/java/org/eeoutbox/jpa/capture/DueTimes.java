@@ -6,6 +6,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -58,11 +59,20 @@ final class DueTimes {
 
     private static Optional<?> read(Member member, Object event) {
         Object value = TextMember.valueOf(member, event, event, "the due time");
+        if (GeneratedTimes.isUnset(member, event, value)) {
+            return Optional.empty();
+        }
         if (value == null) {
             throw new OutboxMessageException(subject(member, event.getClass()) + " is null. Set it before firing the"
                     + " event. To publish some events at once, make it an Optional and leave that empty.");
         }
-        return value instanceof Optional<?> optional ? optional : Optional.of(value);
+        Optional<?> time = value instanceof Optional<?> optional ? optional : Optional.of(value);
+        try {
+            return time.map(GeneratedTimes::toJdk);
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new OutboxMessageException(
+                    subject(member, event.getClass()) + " is out of range. Give a time from 1970 to 9999.", e);
+        }
     }
 
     @SuppressWarnings("JavaUtilDate") // java.sql.Date does not support toInstant().
@@ -109,10 +119,14 @@ final class DueTimes {
                         && generic.getRawType().equals(Optional.class)
                 ? generic.getActualTypeArguments()[0]
                 : type;
-        if (!TYPES.contains(time) && !(time instanceof Class<?> other && Date.class.isAssignableFrom(other))) {
-            throw new OutboxConfigurationException(subject + " is a " + type.getTypeName() + ", which does not identify"
-                    + " an instant. Use an Instant, OffsetDateTime, ZonedDateTime, Date or Duration, or mark a method"
-                    + " that converts it to one.");
+        if (!TYPES.contains(time)
+                && !GeneratedTimes.isProtobufTime(time)
+                && !(time instanceof Class<?> other && Date.class.isAssignableFrom(other))) {
+            String advice = GeneratedTimes.advice(eventClass)
+                    .orElse("Use an Instant, OffsetDateTime, ZonedDateTime, Date or Duration, or mark a method that"
+                            + " converts it to one.");
+            throw new OutboxConfigurationException(
+                    subject + " is a " + type.getTypeName() + ", which does not identify an instant. " + advice);
         }
         if (member instanceof Method method && method.getParameterCount() > 0) {
             throw new OutboxConfigurationException(subject + " takes parameters. Mark a method without any.");
