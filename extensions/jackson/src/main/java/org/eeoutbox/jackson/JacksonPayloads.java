@@ -21,6 +21,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
 import org.eeoutbox.spi.PayloadDeserializer;
@@ -31,7 +32,7 @@ import org.eeoutbox.spi.PayloadSerializer;
  * there is one, and otherwise {@link #defaultMapper()}. Thread-safe.
  */
 @ApplicationScoped
-public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
+public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, InspectedSerializer {
 
     private static final ObjectMapper PLAIN = new ObjectMapper();
 
@@ -59,7 +60,8 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
 
     /**
      * Creates a mapper that writes times in ISO 8601, keeps their offsets, supports {@code Optional}, ignores unknown
-     * properties and omits what is {@code @JsonbTransient}.
+     * properties and omits what is {@code @JsonbTransient}. In a class without any other property, it takes
+     * accessors such as {@code id()} for getters.
      *
      * @return a new mapper, which the caller may configure further
      */
@@ -70,6 +72,7 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
                         new JavaTimeModule(),
                         new SimpleModule("outbox").addDeserializer(java.sql.Date.class, new SqlDateReader()))
                 .annotationIntrospector(new JsonbTransientAware())
+                .accessorNaming(new FluentAccessors())
                 .disable(
                         SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
                         SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
@@ -100,7 +103,12 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer {
 
     @Override
     public List<String> warnings(Class<?> eventClass) {
-        return LossyParts.of(eventClass, mapper);
+        return LossyParts.of(eventClass, mapper).warnings;
+    }
+
+    @Override
+    public List<String> omissions(Class<?> eventClass) {
+        return LossyParts.of(eventClass, mapper).omissions;
     }
 
     @Override

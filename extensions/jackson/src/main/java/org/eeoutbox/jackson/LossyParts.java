@@ -6,13 +6,17 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
 import com.fasterxml.jackson.databind.type.LogicalType;
@@ -50,30 +54,26 @@ final class LossyParts {
             InetAddress.class, HOST,
             InetSocketAddress.class, HOST);
 
+    /** What a typed consumer cannot restore. */
+    final List<String> warnings = new ArrayList<>();
+
+    /** What is missing from the payload. */
+    final List<String> omissions = new ArrayList<>();
+
     private final ObjectMapper mapper;
     private final Set<Class<?>> beans = new HashSet<>();
-    private final List<String> warnings = new ArrayList<>();
 
     private LossyParts(ObjectMapper mapper) {
         this.mapper = mapper;
     }
 
-    static List<String> of(Class<?> eventClass, ObjectMapper mapper) {
+    static LossyParts of(Class<?> eventClass, ObjectMapper mapper) {
         LossyParts search = new LossyParts(mapper);
         // An event of an abstract class arrives with the name of its subclass.
         if (!Modifier.isAbstract(eventClass.getModifiers())) {
             search.visit(mapper.constructType(eventClass), eventClass.getName());
         }
-        if (search.warnings.isEmpty()) {
-            ReadOnlyProperties.of(mapper.constructType(eventClass), mapper)
-                    .forEach(
-                            (property, owner) -> search.warn(
-                                    mapper.constructType(owner),
-                                    owner.getName(),
-                                    "Jackson cannot set '" + property
-                                            + "'. Unless it is constant or derived, add a setter or mark a constructor @JsonCreator."));
-        }
-        return search.warnings;
+        return search;
     }
 
     private void visit(JavaType type, String origin) {
@@ -82,7 +82,9 @@ final class LossyParts {
             if (type.getContentType() != null) {
                 visit(type.getContentType(), origin);
             } else if (isBean(type) && beans.add(type.getRawClass())) {
+                OmittedFields.of(type, mapper.getSerializationConfig()).ifPresent(omissions::add);
                 visitProperties(type);
+                visitSubtypes(type, origin);
             }
             // A part that cannot be read makes its containers fail too.
             if (warnings.size() == before && !type.isPrimitive()) {
@@ -100,8 +102,23 @@ final class LossyParts {
 
     /** Not the JDK's classes, nor what has a serializer of its own. */
     private boolean isBean(JavaType type) throws JsonMappingException {
-        return !type.getRawClass().getPackageName().matches("javax?\\..*")
-                && mapper.getSerializerProviderInstance().findValueSerializer(type) instanceof BeanSerializerBase;
+        if (type.isPrimitive() || type.getRawClass().getPackageName().matches("javax?\\..*")) {
+            return false;
+        }
+        JsonSerializer<?> writer = mapper.getSerializerProviderInstance().findValueSerializer(type);
+        return writer instanceof BeanSerializerBase || writer instanceof UnknownSerializer;
+    }
+
+    private void visitSubtypes(JavaType type, String origin) {
+        SerializationConfig config = mapper.getSerializationConfig();
+        mapper
+                .getSubtypeResolver()
+                .collectAndResolveSubtypesByClass(
+                        config, config.introspectClassAnnotations(type).getClassInfo())
+                .stream()
+                .<Class<?>>map(NamedType::getType)
+                .filter(subtype -> !beans.contains(subtype) && type.isTypeOrSuperTypeOf(subtype))
+                .forEach(subtype -> visit(config.getTypeFactory().constructSpecializedType(type, subtype), origin));
     }
 
     private void visitProperties(JavaType type) {
@@ -129,9 +146,8 @@ final class LossyParts {
             warn(type, origin, "Jackson reads every object as a Map. Declare the value's own type.");
         } else if (reader instanceof AbstractDeserializer) {
             warn(type, origin, "the payload does not name the subclass. Add @JsonTypeInfo.");
-        } else if (reader instanceof BeanDeserializerBase bean
-                && !bean.getValueInstantiator().canInstantiate()) {
-            warn(type, origin, "Jackson cannot create it. Use a record, or mark a constructor @JsonCreator.");
+        } else if (reader instanceof BeanDeserializerBase bean && !canCreate(bean.getValueInstantiator(), writer)) {
+            warn(type, origin, "Jackson cannot create it. " + creatorAdvice(raw));
         } else if (reader instanceof BeanDeserializerBase bean
                 && raw.getPackageName().startsWith("java.")
                 && !bean.getValueInstantiator().canCreateFromString()) {
@@ -139,6 +155,29 @@ final class LossyParts {
         } else if (type.isMapLikeType() && isWrittenAsDescription(type.getKeyType())) {
             warn(type, origin, "Jackson writes its keys by toString(). Use Strings, or mark an accessor @JsonValue.");
         }
+    }
+
+    /** A constructor with a single String or number does not take the object that is written. */
+    private static boolean canCreate(ValueInstantiator creators, JsonSerializer<?> writer) {
+        return writer instanceof BeanSerializerBase
+                ? creators.canCreateUsingDefault()
+                        || creators.canCreateFromObjectWith()
+                        || creators.canCreateUsingDelegate()
+                        || creators.canCreateUsingArrayDelegate()
+                : creators.canInstantiate();
+    }
+
+    private String creatorAdvice(Class<?> type) {
+        boolean kotlin = Stream.of(type.getAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
+        if (!kotlin) {
+            return "Use a record, mark a constructor @JsonCreator, or with Lombok add @Builder and @Jacksonized.";
+        }
+        return mapper.getRegisteredModuleIds().stream()
+                        .anyMatch(id -> id.toString().contains("KotlinModule"))
+                ? "Give it a primary constructor, or mark a constructor @JsonCreator."
+                : "Add jackson-module-kotlin, and produce an ObjectMapper bean with"
+                        + " JacksonPayloads.defaultMapper().registerKotlinModule().";
     }
 
     /** A record's generated {@code toString}, which is final, does not give what its constructor takes. */

@@ -50,7 +50,11 @@ final class ReadOnlyProperties {
     private void visitBean(JavaType type) {
         BeanDescription reading = mapper.getDeserializationConfig().introspect(type);
         Set<String> known = new HashSet<>();
-        for (BeanPropertyDefinition property : reading.findProperties()) {
+        Class<?> builder = reading.findPOJOBuilder();
+        BeanDescription mutators = builder == null
+                ? reading
+                : mapper.getDeserializationConfig().introspectForBuilder(mapper.constructType(builder), reading);
+        for (BeanPropertyDefinition property : mutators.findProperties()) {
             if (property.couldDeserialize()) {
                 known.add(property.getName());
                 known.add(property.getInternalName());

@@ -7,24 +7,27 @@ import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Utf8;
 
 /** JSON by JSON-B, in UTF-8: what JSON-B shows of a class by default, and the components of a record. */
-public final class JsonbPayloadSerializer implements PayloadSerializer {
+public final class JsonbPayloadSerializer implements PayloadSerializer, InspectedSerializer {
 
     private static final Map<String, String> FORMAT_MODULES = Map.of(
             "org.apache.avro.specific.SpecificRecord", "outbox-avro", "com.google.protobuf.Message", "outbox-protobuf");
 
     private final Jsonb jsonb = jsonb();
+    private volatile JsonbPayloadReader reader;
 
     /** A new instance with the outbox's mapping rules. */
     public static Jsonb jsonb() {
@@ -49,6 +52,14 @@ public final class JsonbPayloadSerializer implements PayloadSerializer {
                     + event.getClass().getName() + " contains an unpaired surrogate, which UTF-8 cannot encode.");
         }
         return json.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Object deserialize(byte[] payload, Type type) {
+        if (reader == null) {
+            reader = reader();
+        }
+        return reader.read(new String(payload, StandardCharsets.UTF_8), type);
     }
 
     @Override

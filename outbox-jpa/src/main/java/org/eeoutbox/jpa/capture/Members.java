@@ -26,8 +26,7 @@ final class Members {
         Map<String, Member> marked = new LinkedHashMap<>();
         if (owner.isRecord()) {
             for (RecordComponent component : owner.getRecordComponents()) {
-                if (component.isAnnotationPresent(mark)
-                        || component.getAccessor().isAnnotationPresent(mark)) {
+                if (parts(component).anyMatch(part -> part.isAnnotationPresent(mark))) {
                     marked.put(component.getName() + "()", component.getAccessor());
                 }
             }
@@ -55,10 +54,17 @@ final class Members {
                         member.getDeclaringClass().getRecordComponents())
                 .flatMap(Stream::of)
                 .filter(each -> each.getName().equals(member.getName()));
-        return Stream.concat(Stream.of((AnnotatedElement) member), component)
+        return Stream.concat(Stream.of((AnnotatedElement) member), component.flatMap(Members::parts))
                 .flatMap(element -> Stream.ofNullable(element.getAnnotation(mark)))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Kotlin's compiler puts an annotation on the field alone. */
+    private static Stream<AnnotatedElement> parts(RecordComponent component) {
+        Stream<Field> field = Stream.of(component.getDeclaringRecord().getDeclaredFields())
+                .filter(each -> each.getName().equals(component.getName()));
+        return Stream.concat(Stream.of(component, component.getAccessor()), field);
     }
 
     static String propertyName(Member member) {

@@ -75,7 +75,9 @@ final class Payloads {
     OutboxMessage message(EventType type, Object event) {
         Formatted formatted = formats.all().isEmpty() ? null : formatted(type).orElse(null);
         if (formatted == null) {
-            return type.message(event, standard.serializerOf(event));
+            OutboxMessage message = type.message(event, standard.serializerOf(event));
+            standard.written(event);
+            return message;
         }
         PayloadSerializer serializer = formatted.protection().serializerOf(event);
         OutboxMessage message = type.message(event, serializer);

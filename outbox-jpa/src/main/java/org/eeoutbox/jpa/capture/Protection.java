@@ -1,12 +1,12 @@
 package org.eeoutbox.jpa.capture;
 
-import jakarta.enterprise.context.ContextNotActiveException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.jpa.payload.ClassChecks;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadFormat;
@@ -25,6 +25,7 @@ final class Protection {
     private final Optional<? extends PayloadProtector> protector;
     private final boolean strict;
     private final PayloadInspector inspector;
+    private final ClassChecks checks;
 
     Protection(PayloadSerializer serializer, Optional<? extends PayloadProtector> protector) {
         this(serializer, protector, false);
@@ -43,6 +44,7 @@ final class Protection {
         this.protector = protector;
         this.strict = strict;
         this.inspector = new PayloadInspector(serializer instanceof JsonbPayloadSerializer, strict);
+        this.checks = new ClassChecks(serializer, inspector);
         this.serializer = serializer;
         this.protecting = protector.map(found -> new Protecting(serializer, found));
     }
@@ -67,15 +69,15 @@ final class Protection {
 
     /** Refuses a class of events at the start of the application. */
     void check(Class<?> eventClass) {
-        inspector.check(eventClass);
-        try {
-            inspector.warn(serializer.warnings(eventClass));
-        } catch (ContextNotActiveException e) {
-            // A serializer with a narrower scope than the application's cannot be asked yet.
-        }
+        checks.deployed(eventClass);
         sensitiveContent(eventClass).filter(found -> protecting.isEmpty()).ifPresent(found -> {
             throw new OutboxConfigurationException(found + CURE);
         });
+    }
+
+    /** Checks the first event of each class, once its payload has been written. */
+    void written(Object event) {
+        checks.fired(event);
     }
 
     /** What an event is to be serialised by; its class may be one that nobody has seen at the start. */

@@ -8,6 +8,7 @@ import jakarta.json.bind.JsonbException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.HashMap;
@@ -20,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 final class CanonicalRecords {
 
     private CanonicalRecords() {}
+
+    /** Yasson also needs the parameters' names, which Kotlin's compiler omits by default. */
+    static boolean isEvident(Class<?> record) {
+        Constructor<?>[] constructors = record.getDeclaredConstructors();
+        return constructors.length == 1
+                && Stream.of(constructors[0].getParameters()).allMatch(Parameter::isNamePresent);
+    }
 
     /** Formats, adapters, creators and type variables are left to JSON-B. */
     static boolean supports(Class<?> type) {

@@ -88,6 +88,19 @@ final class MappingProblems {
                         && hides(annotation, property.name));
     }
 
+    /** Whether the application has told either library to omit the property, or to write something else for it. */
+    static boolean isConvertedOrHidden(Class<?> type, Property property) {
+        Stream<Annotation> ofClass =
+                EventClasses.hierarchy(type).stream().flatMap(owner -> Stream.of(owner.getAnnotations()));
+        return property.isTransient()
+                || Stream.concat(property.annotations.stream(), ofClass)
+                        .anyMatch(annotation -> hides(annotation, property.name)
+                                || annotation
+                                        .annotationType()
+                                        .getSimpleName()
+                                        .matches("Jsonb?(.*Format|TypeAdapter|TypeSerializer)"));
+    }
+
     private static Stream<Annotation> ignoredAnnotations(Class<?> type, Property property) {
         // On a property, a list of names applies to the properties of its value.
         Stream<Annotation> own = property.annotations.stream()

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.payload.ClassChecks.Findings;
 
 /** Finds the classes that an event consists of, and reports what JSON-B would get wrong about them. Thread-safe. */
 public final class PayloadInspector {
@@ -31,28 +31,27 @@ public final class PayloadInspector {
         this.strict = strict;
     }
 
-    /**
-     * Reports at deployment what the declared types of an event class and its parts show. What only typed consumers
-     * cannot read is never refused, because the payload is complete.
-     */
-    public void check(Class<?> eventClass) {
+    /** What the declared types of an event class and its parts show. */
+    Findings findings(Class<?> eventClass) {
+        Findings findings = new Findings();
         if (!jsonb || Modifier.isAbstract(eventClass.getModifiers())) {
-            return;
+            return findings;
         }
-        report(shape(eventClass).problems, OutboxConfigurationException::new);
+        findings.omissions().addAll(shape(eventClass).problems);
         ReadPlan plan = new ReadPlan(eventClass);
-        warn(plan.zoneKeys.stream().map(ReadProblems::ofZoneKeys).toList());
+        plan.zoneKeys.forEach(origin -> findings.warnings().add(ReadProblems.ofZoneKeys(origin)));
         plan.parts.forEach((part, origin) -> {
             Shape shape = shape(part);
             // A subclass may add the getters that an abstract class lacks.
             boolean incomplete =
                     !shape.problems.isEmpty() && (Shape.isLibrary(part) || !Modifier.isAbstract(part.getModifiers()));
-            if (incomplete) {
-                report(shape.problems, OutboxConfigurationException::new);
-            } else if (!shape.customised) {
-                warn(ReadProblems.of(part, origin).stream().toList());
+            if (incomplete && part != eventClass) {
+                findings.omissions().addAll(shape.problems);
+            } else if (!incomplete && !shape.customised) {
+                ReadProblems.of(part, origin).ifPresent(findings.warnings()::add);
             }
         });
+        return findings;
     }
 
     /**
@@ -61,6 +60,13 @@ public final class PayloadInspector {
      * @throws OutboxPayloadException for a cycle, a graph beyond the limits, or a mapping problem in strict mode
      */
     public Set<Class<?>> classesOf(Object event) {
+        GraphWalk walk = walk(event);
+        report(walk.problems, OutboxPayloadException::new);
+        warn(walk.readProblems);
+        return walk.classes;
+    }
+
+    GraphWalk walk(Object event) {
         GraphWalk walk = new GraphWalk(event, this::shape, declaredTypes);
         try {
             walk.run(jsonb);
@@ -72,16 +78,14 @@ public final class PayloadInspector {
                             + " cannot be read: see the cause.",
                     e);
         }
-        report(walk.problems, OutboxPayloadException::new);
-        warn(walk.readProblems);
-        return walk.classes;
+        return walk;
     }
 
     private Shape shape(Class<?> type) {
         return shapes.computeIfAbsent(type, Shape::new);
     }
 
-    private void report(Collection<String> problems, Function<String, OutboxException> refusal) {
+    void report(Collection<String> problems, Function<String, OutboxException> refusal) {
         if (strict && !problems.isEmpty()) {
             throw refusal.apply(String.join(" ", problems) + " Rejected because " + STRICT_KEY + " is true.");
         }
@@ -89,7 +93,7 @@ public final class PayloadInspector {
     }
 
     /** Logs each problem once. */
-    public void warn(Collection<String> problems) {
+    void warn(Collection<String> problems) {
         for (String problem : problems) {
             if (logged.add(problem)) {
                 LOG.log(System.Logger.Level.WARNING, "OUTBOX-108 {0}", problem);

@@ -27,7 +27,7 @@ final class ReadPlan {
     /** The JSON names of properties that JSON-B may skip silently, each with its class. */
     final Map<String, Class<?>> doubtful = new HashMap<>();
 
-    /** Whether it includes a record among whose constructors JSON-B cannot choose. */
+    /** Whether it includes a record that JSON-B cannot create by itself. */
     boolean ambiguousRecord;
 
     /** The declared classes that JSON-B maps by itself, each with the first property that has it. */
@@ -93,7 +93,7 @@ final class ReadPlan {
 
     private void visitClass(Class<?> type, @Nullable String origin) {
         Collection<Property> properties = Property.of(type);
-        ambiguousRecord |= type.isRecord() && type.getDeclaredConstructors().length > 1 && !Mutators.hasCreator(type);
+        ambiguousRecord |= type.isRecord() && !Mutators.hasCreator(type) && !CanonicalRecords.isEvident(type);
         Mutators.doubtful(type, properties).forEach(name -> doubtful.putIfAbsent(name, type));
         for (Property property : properties) {
             if (property.isTransient()

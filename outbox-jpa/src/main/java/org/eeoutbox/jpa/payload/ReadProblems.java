@@ -154,8 +154,9 @@ final class ReadProblems {
                     + " value's own type.");
         }
         if (!type.isRecord() && !Mutators.hasCreator(type) && !hasDefaultConstructor(type)) {
-            return Optional.of("JSON-B cannot create it. Use a record, add a public or protected constructor without"
-                    + " parameters, or mark a constructor @JsonbCreator.");
+            return Optional.of(
+                    "JSON-B cannot create it. Use a record (in Kotlin, @JvmRecord), add a public or protected"
+                            + " constructor without parameters, or mark a constructor @JsonbCreator.");
         }
         if (!type.isRecord()
                 && !Mutators.hasCreator(type)

@@ -133,7 +133,7 @@ public class RenamedFieldsTest {
         log.setFilter(line -> !warnings.add(new SimpleFormatter().formatMessage(line)));
         try {
             PayloadInspector inspector = new PayloadInspector(true, false);
-            inspector.check(event.getClass());
+            new ClassChecks(new JsonbPayloadSerializer(), inspector).deployed(event.getClass());
             inspector.classesOf(event);
         } finally {
             log.setFilter(null);

@@ -1,0 +1,30 @@
+package org.eeoutbox.internal.payload;
+
+import java.lang.reflect.Type;
+import java.util.List;
+import org.eeoutbox.spi.PayloadSerializer;
+import org.jspecify.annotations.NullMarked;
+
+/** One of the outbox's own JSON serializers. Capture reads the first payload of each class back with it. */
+@NullMarked
+public interface InspectedSerializer extends PayloadSerializer {
+
+    /**
+     * Finds state that would be missing from payloads. Unlike {@link #warnings}, it is rejected in strict mode.
+     *
+     * @param eventClass a class of events that the application may fire
+     * @return one message for each incomplete class among its declared parts, with the fix
+     */
+    default List<String> omissions(Class<?> eventClass) {
+        return List.of();
+    }
+
+    /**
+     * Reads a payload as a typed consumer does.
+     *
+     * @param payload what this serializer wrote
+     * @param type the event's class
+     * @return a copy of the event
+     */
+    Object deserialize(byte[] payload, Type type);
+}

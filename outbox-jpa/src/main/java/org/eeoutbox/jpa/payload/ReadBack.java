@@ -1,0 +1,151 @@
+package org.eeoutbox.jpa.payload;
+
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eeoutbox.internal.payload.InspectedSerializer;
+import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an event's payload as a typed consumer does, and compares the copy with the event field by field. It knows no
+ * library's mapping rules. Its messages name classes and fields, never a value or a map's key.
+ */
+final class ReadBack {
+
+    private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<String> changed = new TreeSet<>();
+
+    private ReadBack() {}
+
+    /** At most one message. */
+    static List<String> problems(Object event, InspectedSerializer serializer) {
+        String name = event.getClass().getName();
+        byte[] payload = serializer.serialize(event);
+        Object copy;
+        try {
+            copy = serializer.deserialize(payload, event.getClass());
+        } catch (LostStateException | ValueMismatchException e) {
+            return List.of("A typed consumer cannot read the first payload of " + name + ". " + e.getMessage());
+        } catch (RuntimeException e) {
+            return List.of("A typed consumer cannot read the first payload of " + name + ": reading it back threw a "
+                    + rootCause(e).getClass().getName() + ". Check that its creators accept what is written.");
+        }
+        ReadBack comparison = new ReadBack();
+        if (event instanceof Collection<?> || event instanceof Map<?, ?> || event instanceof Enum<?> || copy == null) {
+            comparison.compare(event, copy, name);
+        } else {
+            // An event's own equals() may look at its id alone.
+            comparison.compareFields(event, copy, name);
+        }
+        return comparison.changed.isEmpty()
+                ? List.of()
+                : List.of("A typed consumer does not get " + comparison.changed + " as fired: reading back the first"
+                        + " payload of " + name + " gave other values. Give each field a getter, and a setter or a"
+                        + " creator's parameter, of its own type. Make it transient if it is not part of the event.");
+    }
+
+    private static Throwable rootCause(Throwable failure) {
+        return failure.getCause() == null ? failure : rootCause(failure.getCause());
+    }
+
+    private void compare(@Nullable Object fired, @Nullable Object copy, String place) {
+        if (fired == null || copy == null) {
+            if (!isAbsent(fired) || !isAbsent(copy)) {
+                changed.add(place);
+            }
+        } else if (fired instanceof Optional<?> one && copy instanceof Optional<?> other) {
+            compare(one.orElse(null), other.orElse(null), place);
+        } else if (fired instanceof Object[] one && copy instanceof Object[] other) {
+            compareElements(Arrays.asList(one), Arrays.asList(other), place);
+        } else if (fired instanceof Collection<?> one && copy instanceof Collection<?> other) {
+            compareElements(one, other, place);
+        } else if (fired instanceof Map<?, ?> one && copy instanceof Map<?, ?> other) {
+            compareEntries(one, other, place);
+        } else if (fired instanceof Enum<?> || fired.getClass().isArray() || Shape.isLibrary(fired.getClass())) {
+            if (!isSameValue(fired, copy)) {
+                changed.add(place);
+            }
+        } else if (visited.add(fired) && !fired.equals(copy)) {
+            compareFields(fired, copy, place);
+        }
+    }
+
+    private static boolean isAbsent(@Nullable Object value) {
+        return value == null
+                || (value instanceof Optional<?> optional && optional.isEmpty())
+                || (value instanceof Collection<?> elements && elements.isEmpty())
+                || (value instanceof Map<?, ?> entries && entries.isEmpty());
+    }
+
+    private void compareElements(Collection<?> fired, Collection<?> copy, String place) {
+        if (fired.size() != copy.size()) {
+            changed.add(place);
+        } else if (fired.size() == 1 || (fired instanceof List<?> && copy instanceof List<?>)) {
+            // Other collections may have changed their order.
+            Iterator<?> copies = copy.iterator();
+            fired.forEach(element -> compare(element, copies.next(), place));
+        }
+    }
+
+    private void compareEntries(Map<?, ?> fired, Map<?, ?> copy, String place) {
+        fired.forEach((key, value) -> compare(value, copy.get(key), place));
+    }
+
+    private void compareFields(Object fired, Object copy, String place) {
+        for (Property property : Property.of(fired.getClass())) {
+            Field field = property.field;
+            // Compilers name their own fields with a $, such as Kotlin's for a lazy property.
+            if (field == null
+                    || field.getName().contains("$")
+                    || MappingProblems.isConvertedOrHidden(fired.getClass(), property)
+                    || !field.trySetAccessible()) {
+                continue;
+            }
+            if (field.getDeclaringClass().isInstance(copy)) {
+                compare(
+                        GraphWalk.read(field, fired),
+                        GraphWalk.read(field, copy),
+                        fired.getClass().getName() + "." + field.getName());
+            } else {
+                changed.add(place);
+            }
+        }
+    }
+
+    /** A value without an {@code equals} of its own, such as an {@code AtomicLong}, gives no evidence. */
+    private static boolean isSameValue(Object fired, Object copy) {
+        if (fired instanceof BigDecimal one && copy instanceof BigDecimal other) {
+            return one.compareTo(other) == 0;
+        } else if (fired instanceof OffsetDateTime one && copy instanceof OffsetDateTime other) {
+            return one.isEqual(other);
+        } else if (fired instanceof ZonedDateTime one && copy instanceof ZonedDateTime other) {
+            return one.isEqual(other);
+        } else if (fired instanceof Calendar one && copy instanceof Calendar other) {
+            return one.compareTo(other) == 0;
+        }
+        try {
+            Class<?> owner = fired.getClass().getMethod("equals", Object.class).getDeclaringClass();
+            // URL.equals resolves host names.
+            boolean comparable = fired.getClass().isArray() || (owner != Object.class && owner != URL.class);
+            return !comparable || Objects.deepEquals(fired, copy);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
