@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.avro.LogicalType;
 import org.apache.avro.Schema;
-import org.apache.avro.Schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /** Which field, branch or type of a reader's schema stands for that of a writer. */
@@ -41,7 +40,7 @@ final class TypeRules {
      * branches. In a union, a record's name is part of the value. Elsewhere the field identifies it.
      */
     static @Nullable Schema target(Schema written, Schema writer, Schema reader) {
-        if (written.getType() == Type.RECORD && !writer.isUnion() && reader.getType() == Type.RECORD) {
+        if (written.getType() == Schema.Type.RECORD && !writer.isUnion() && reader.getType() == Schema.Type.RECORD) {
             return reader;
         }
         List<Schema> candidates = branches(reader);
@@ -77,23 +76,25 @@ final class TypeRules {
     }
 
     private static boolean isNamed(Schema schema) {
-        return schema.getType() == Type.RECORD || schema.getType() == Type.ENUM || schema.getType() == Type.FIXED;
+        return schema.getType() == Schema.Type.RECORD
+                || schema.getType() == Schema.Type.ENUM
+                || schema.getType() == Schema.Type.FIXED;
     }
 
-    private static boolean isPromotion(Type from, Type to) {
+    private static boolean isPromotion(Schema.Type from, Schema.Type to) {
         return switch (from) {
-            case INT -> to == Type.LONG || to == Type.FLOAT || to == Type.DOUBLE;
-            case LONG -> to == Type.FLOAT || to == Type.DOUBLE;
-            case FLOAT -> to == Type.DOUBLE;
-            case STRING -> to == Type.BYTES;
-            case BYTES -> to == Type.STRING;
+            case INT -> to == Schema.Type.LONG || to == Schema.Type.FLOAT || to == Schema.Type.DOUBLE;
+            case LONG -> to == Schema.Type.FLOAT || to == Schema.Type.DOUBLE;
+            case FLOAT -> to == Schema.Type.DOUBLE;
+            case STRING -> to == Schema.Type.BYTES;
+            case BYTES -> to == Schema.Type.STRING;
             default -> false;
         };
     }
 
     /** A logical type may be added or removed as long as the underlying type stays. It is never exchanged. */
     private static boolean hasSameUnit(Schema written, Schema read) {
-        if (written.getType() == Type.FIXED && written.getFixedSize() != read.getFixedSize()) {
+        if (written.getType() == Schema.Type.FIXED && written.getFixedSize() != read.getFixedSize()) {
             return false;
         }
         String before = unit(written);
@@ -114,7 +115,7 @@ final class TypeRules {
         if (schema.isUnion()) {
             return schema.getTypes().stream().map(TypeRules::describe).toList().toString();
         }
-        String size = schema.getType() == Type.FIXED ? " of " + schema.getFixedSize() + " bytes" : "";
+        String size = schema.getType() == Schema.Type.FIXED ? " of " + schema.getFixedSize() + " bytes" : "";
         String unit = unit(schema).isEmpty() ? "" : " (" + unit(schema) + ")";
         return (schema.getFullName() + size + unit).replaceAll("\\p{Cntrl}", " ");
     }

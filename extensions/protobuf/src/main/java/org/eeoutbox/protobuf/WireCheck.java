@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
@@ -84,7 +83,7 @@ final class WireCheck {
             }
         } else if (wireType != wireType(field)) {
             throw otherType();
-        } else if (field.getType() == Type.GROUP) {
+        } else if (field.getType() == FieldDescriptor.Type.GROUP) {
             nested(in);
         } else {
             number(in);
@@ -92,7 +91,7 @@ final class WireCheck {
     }
 
     private void delimited(ByteString content) throws IOException {
-        if (field.getType() == Type.MESSAGE) {
+        if (field.getType() == FieldDescriptor.Type.MESSAGE) {
             nested(content.newCodedInput());
         } else if (field.isPackable() && (written == null || wireType(written) == wireType(field))) {
             CodedInputStream packed = content.newCodedInput();
@@ -120,7 +119,7 @@ final class WireCheck {
         if (!decode(bits, field.getType()).equals(decode(bits, written == null ? widest() : written.getType()))) {
             throw rejection("has a number that the consumer's class would change." + NEW_FIELD);
         }
-        if (field.getType() == Type.ENUM
+        if (field.getType() == FieldDescriptor.Type.ENUM
                 && field.legacyEnumFieldTreatedAsClosed()
                 && field.getEnumType().findValueByNumber((int) bits) == null) {
             throw rejection("has a value that the consumer's closed enum "
@@ -129,17 +128,17 @@ final class WireCheck {
     }
 
     /** The type that would have written the same bits for every value of the consumer's type. */
-    private Type widest() {
+    private FieldDescriptor.Type widest() {
         return switch (field.getType()) {
-            case INT32, UINT32, BOOL, ENUM -> Type.INT64;
-            case SINT32 -> Type.SINT64;
+            case INT32, UINT32, BOOL, ENUM -> FieldDescriptor.Type.INT64;
+            case SINT32 -> FieldDescriptor.Type.SINT64;
             default -> field.getType();
         };
     }
 
-    private static Number decode(long bits, Type type) {
+    private static Number decode(long bits, FieldDescriptor.Type type) {
         return switch (type) {
-            case INT32, SFIXED32, ENUM -> Long.valueOf((int) bits);
+            case INT32, SFIXED32, ENUM -> Long.valueOf((bits << 32) >> 32);
             case UINT32, FIXED32 -> Long.valueOf(Integer.toUnsignedLong((int) bits));
             case UINT64, FIXED64 -> bits < 0 ? new BigInteger(Long.toUnsignedString(bits)) : Long.valueOf(bits);
             case SINT32 -> Long.valueOf(CodedInputStream.decodeZigZag32((int) bits));
@@ -152,14 +151,17 @@ final class WireCheck {
     }
 
     /** Numbers are compared one by one. Of the other types, only bytes can stand for another. */
-    private static boolean mayReplace(Type written, Type read) {
-        return isNumber(written) || isNumber(read)
+    private static boolean mayReplace(FieldDescriptor.Type written, FieldDescriptor.Type read) {
+        return (isNumber(written) || isNumber(read))
                 ? isNumber(written) && isNumber(read)
-                : written == read || written == Type.BYTES || read == Type.BYTES;
+                : written == read || written == FieldDescriptor.Type.BYTES || read == FieldDescriptor.Type.BYTES;
     }
 
-    private static boolean isNumber(Type type) {
-        return type != Type.STRING && type != Type.BYTES && type != Type.MESSAGE && type != Type.GROUP;
+    private static boolean isNumber(FieldDescriptor.Type type) {
+        return type != FieldDescriptor.Type.STRING
+                && type != FieldDescriptor.Type.BYTES
+                && type != FieldDescriptor.Type.MESSAGE
+                && type != FieldDescriptor.Type.GROUP;
     }
 
     private static int wireType(FieldDescriptor field) {

@@ -21,6 +21,6 @@ public final class ApicurioDatumProvider extends DefaultAvroDatumProvider<Object
 
     @Override
     public DatumReader<Object> createDatumReader(Schema schema) {
-        return readers.computeIfAbsent(schema, GenericDatumReader::new);
+        return readers.computeIfAbsent(schema, key -> new GenericDatumReader<>(key));
     }
 }

@@ -100,7 +100,7 @@ record AvroField(String name, Leaf leaf, Shape shape) {
                 ByteBuffer.wrap(
                         schema.getLogicalType() == null && random.nextBoolean()
                                 ? "secret".getBytes(UTF_8)
-                                : BigInteger.valueOf((int) number).toByteArray());
+                                : BigInteger.valueOf(number % Integer.MAX_VALUE).toByteArray());
             case ENUM -> new GenericData.EnumSymbol(schema, any(schema.getEnumSymbols(), random));
             case UNION -> value(any(schema.getTypes(), random), random);
             case ARRAY -> {

@@ -8,7 +8,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -19,10 +18,10 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** A field of a generated proto3 schema. Also generates values, and says what they mean. */
-record ProtobufField(int number, Type type, Label label) {
+record ProtobufField(int number, FieldDescriptor.Type type, Label label) {
 
-    static final List<Type> TYPES = Stream.of(Type.values())
-            .filter(type -> type != Type.GROUP && type != Type.MESSAGE)
+    static final List<FieldDescriptor.Type> TYPES = Stream.of(FieldDescriptor.Type.values())
+            .filter(type -> type != FieldDescriptor.Type.GROUP && type != FieldDescriptor.Type.MESSAGE)
             .toList();
 
     enum Label {
@@ -70,7 +69,7 @@ record ProtobufField(int number, Type type, Label label) {
                         label == Label.REPEATED
                                 ? FieldDescriptorProto.Label.LABEL_REPEATED
                                 : FieldDescriptorProto.Label.LABEL_OPTIONAL);
-        if (type == Type.ENUM) {
+        if (type == FieldDescriptor.Type.ENUM) {
             field.setTypeName(".generated.Colour");
         }
         if (label == Label.OPTIONAL) {
@@ -97,7 +96,7 @@ record ProtobufField(int number, Type type, Label label) {
                 for (int i = random.nextInt(3); i > 0; i--) {
                     message.addRepeatedField(field, value(field, random));
                 }
-            } else if (field.getType() == Type.MESSAGE || random.nextInt(3) > 0) {
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE || random.nextInt(3) > 0) {
                 message.setField(field, value(field, random));
             }
         }

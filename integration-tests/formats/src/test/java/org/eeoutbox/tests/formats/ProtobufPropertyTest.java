@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.AbstractMessage;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
@@ -30,18 +30,23 @@ class ProtobufPropertyTest {
     private static final int VALUES = 4;
 
     /** The types of a family encode the same value in the same way. */
-    private static final List<Set<Type>> FAMILIES = List.of(
-            Set.of(Type.INT32, Type.INT64, Type.UINT32, Type.BOOL, Type.ENUM),
-            Set.of(Type.SINT32, Type.SINT64),
-            Set.of(Type.STRING, Type.BYTES));
+    private static final List<Set<FieldDescriptor.Type>> FAMILIES = List.of(
+            Set.of(
+                    FieldDescriptor.Type.INT32,
+                    FieldDescriptor.Type.INT64,
+                    FieldDescriptor.Type.UINT32,
+                    FieldDescriptor.Type.BOOL,
+                    FieldDescriptor.Type.ENUM),
+            Set.of(FieldDescriptor.Type.SINT32, FieldDescriptor.Type.SINT64),
+            Set.of(FieldDescriptor.Type.STRING, FieldDescriptor.Type.BYTES));
 
     /** These changes lose nothing, so they must not be rejected. */
-    private static final Set<List<Type>> WIDENINGS = Set.of(
-            List.of(Type.INT32, Type.INT64),
-            List.of(Type.UINT32, Type.INT64),
-            List.of(Type.BOOL, Type.INT32),
-            List.of(Type.SINT32, Type.SINT64),
-            List.of(Type.STRING, Type.BYTES));
+    private static final Set<List<FieldDescriptor.Type>> WIDENINGS = Set.of(
+            List.of(FieldDescriptor.Type.INT32, FieldDescriptor.Type.INT64),
+            List.of(FieldDescriptor.Type.UINT32, FieldDescriptor.Type.INT64),
+            List.of(FieldDescriptor.Type.BOOL, FieldDescriptor.Type.INT32),
+            List.of(FieldDescriptor.Type.SINT32, FieldDescriptor.Type.SINT64),
+            List.of(FieldDescriptor.Type.STRING, FieldDescriptor.Type.BYTES));
 
     /** Stands for a class that protoc has generated, of which the outbox needs only the default instance. */
     public abstract static class Consumer extends AbstractMessage {
@@ -87,7 +92,7 @@ class ProtobufPropertyTest {
     /** Mostly to a type of the same wire type, since those are confused. */
     private ProtobufField change(ProtobufField field) {
         ProtobufField other = field(field.number());
-        List<Type> similar = ProtobufField.TYPES.stream()
+        List<FieldDescriptor.Type> similar = ProtobufField.TYPES.stream()
                 .filter(type -> wireType(type) == wireType(field.type()))
                 .toList();
         return new ProtobufField(
@@ -110,7 +115,7 @@ class ProtobufPropertyTest {
                 : List.of(wireType(field.type()));
     }
 
-    private static int wireType(Type type) {
+    private static int wireType(FieldDescriptor.Type type) {
         return WireFormat.FieldType.valueOf(type.name()).getWireType();
     }
 
