@@ -306,12 +306,13 @@ class PostgreSqlHistoryIndexesIT {
                 + bounds.get(0) + "') TO ('" + bounds.get(1) + "')");
     }
 
-    /** Four events per aggregate, with ids that are in no order. */
+    /** Four events per aggregate, with ids that are in no order. They are fixed, since a rare one matches many Bloom filters. */
     private void publish(int rows, int hours) {
         try {
             execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
-                    + " schema_version, content_type, payload, occurred_at, published_at) SELECT 'orders', 0, i, gen_random_uuid(),"
-                    + " 'order', md5(CAST(i / 4 AS text)), 'placed', 1, 'text/plain', convert_to(repeat('x', 200), 'UTF8'), now(),"
+                    + " schema_version, content_type, payload, occurred_at, published_at) SELECT 'orders', 0, i,"
+                    + " CAST(md5('" + hours + " ' || i) AS uuid), 'order',"
+                    + " md5(CAST(i / 4 AS text)), 'placed', 1, 'text/plain', convert_to(repeat('x', 200), 'UTF8'), now(),"
                     + " now() + interval '" + hours + " hours' - i * interval '1 ms' FROM generate_series(1, " + rows
                     + ") i");
         } catch (SQLException e) {
