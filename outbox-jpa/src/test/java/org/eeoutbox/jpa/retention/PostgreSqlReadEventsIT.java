@@ -156,6 +156,21 @@ class PostgreSqlReadEventsIT {
         assertThat(texts("SELECT position FROM outbox_waiting")).containsExactly("3");
     }
 
+    @Test
+    void anAggregatesOverdueEventsEnterTheLogByDueTime() throws SQLException {
+        ReadEvents node = node(Duration.ZERO);
+        node.open();
+        execute("INSERT INTO outbox_waiting (channel, shard, position, id, aggregatetype, aggregateid, type,"
+                + " schema_version, content_type, occurred_at, reason, available_at) SELECT 'orders', -1, n,"
+                + " gen_random_uuid(), 'order', 'a', 'event-' || n, 1, 'text/plain', now(), 'scheduled',"
+                + " now() - n * interval '1 minute' FROM generate_series(1, 3) n");
+
+        node.follow();
+
+        assertThat(readEach("substring(encode(data, 'escape') FROM 'event-[0-9]')"))
+                .containsExactly("event-3", "event-2", "event-1");
+    }
+
     /** Shards that are too many stay, and history names them. */
     @Test
     void aReplayOfAFormerShardIsPutIntoTheLogToo() throws SQLException {
@@ -376,13 +391,16 @@ class PostgreSqlReadEventsIT {
 
     /** Reads and confirms everything; returns how many events there were. */
     private static int read() throws SQLException {
+        return readEach("lsn").size();
+    }
+
+    /** Like {@link #read}, but returns an expression's value for each event. */
+    private static List<String> readEach(String value) throws SQLException {
         // A reader gets what is on disk, and commits here do not wait for that.
         execute("SET synchronous_commit = on; SELECT pg_logical_emit_message(true, 'test', '')");
-        return (int) texts("SELECT get_byte(data, 0) FROM pg_logical_slot_get_binary_changes('reader', NULL, NULL,"
-                        + " 'proto_version', '1', 'publication_names', 'dbz_publication')")
-                .stream()
-                .filter(type -> type.equals(Integer.toString('I')))
-                .count();
+        return texts(
+                "SELECT " + value + " FROM pg_logical_slot_get_binary_changes('reader', NULL, NULL,"
+                        + " 'proto_version', '1', 'publication_names', 'dbz_publication') WHERE get_byte(data, 0) = ascii('I')");
     }
 
     private static void insert(int from, int to) throws SQLException {

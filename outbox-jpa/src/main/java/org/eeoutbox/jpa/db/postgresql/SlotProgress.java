@@ -17,6 +17,7 @@ import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.ScheduledEvents;
+import org.eeoutbox.jpa.store.Waiting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,15 +55,17 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
     private static final String DUE = "SELECT 1 FROM " + PARTS + " JOIN outbox_waiting w ON w.channel = p.channel"
             + " AND w.shard = p.shard AND w.available_at <= statement_timestamp() LIMIT 1";
 
+    /** Delayed events enter the log by due time, and all others by position. */
     private static final String PUT_DUE =
             "WITH due AS (DELETE FROM outbox_waiting WHERE id = ANY(ARRAY(SELECT w.id FROM "
                     + PARTS
                     + " CROSS JOIN LATERAL (SELECT id FROM outbox_waiting WHERE channel = p.channel AND shard = p.shard"
                     + " AND available_at <= statement_timestamp() ORDER BY available_at, position LIMIT " + BATCH
                     + ") w LIMIT "
-                    + BATCH + ")) RETURNING " + EventColumns.ALL + ") INSERT INTO outbox_event ("
+                    + BATCH + ")) RETURNING " + EventColumns.ALL + ", reason, available_at) INSERT INTO outbox_event ("
                     + EventColumns.ALL
-                    + ") SELECT " + EventColumns.ALL + " FROM due ORDER BY position";
+                    + ") SELECT " + EventColumns.ALL + " FROM due ORDER BY CASE WHEN reason = '" + Waiting.DELAYED
+                    + "' THEN available_at END, position";
 
     /**
      * A reader confirms what it was given. If something else was logged after the last event, it would not come past that
