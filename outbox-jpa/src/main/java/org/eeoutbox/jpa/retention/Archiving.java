@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.retention;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,9 @@ record Archiving(Application application, RetentionRules rules) {
 
     private static final int MAX_ROWS = 1_000;
     private static final long MAX_BYTES = 8L << 20;
+
+    /** The database sorts a whole partition before it sends the first row. */
+    private static final Duration LONGEST_SORT = Duration.ofHours(1);
 
     /** Passes a table's rows up to a time, some at once, since there may be more than fit into the memory. */
     void archive(Sql sql, String table, Instant until) throws SQLException {
@@ -42,12 +46,12 @@ record Archiving(Application application, RetentionRules rules) {
                 bytes.set(0);
             }
         };
-        sql.stream(
-                collect,
-                "SELECT " + History.COLUMNS + " FROM " + table
-                        + " WHERE published_at > ? AND published_at <= ? ORDER BY published_at, position",
-                rules.progress(archive.get()),
-                until);
+        String query = "SELECT " + History.COLUMNS + " FROM " + table
+                + " WHERE published_at > ? AND published_at <= ? ORDER BY published_at, position";
+        sql.allowing(LONGEST_SORT, slow -> {
+            slow.stream(collect, query, rules.progress(archive.get()), until);
+            return true;
+        });
         pass(some);
     }
 

@@ -9,6 +9,7 @@ import static org.eeoutbox.jpa.DatabaseServer.strings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
@@ -21,6 +22,7 @@ import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.PublishedArchive;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,16 +154,43 @@ class PostgreSqlProductionIT extends ProductionContract {
                 .hasMessageStartingWith("The outbox could not index the history (SQLState 53100)");
     }
 
+    /** A row policy stands in for the millions of rows that are sorted before the first one arrives. */
+    @Test
+    void theQueryForAnArchiveOutlastsTheReadTimeout() {
+        SERVER.install();
+        DataSource relay = SERVER.as(SHORT, "outbox_relay");
+        publishedAgo("2 days");
+        execute(
+                SERVER.superuser(),
+                "ALTER TABLE outbox_published_default ENABLE ROW LEVEL SECURITY",
+                "CREATE POLICY slow ON outbox_published_default USING (CASE WHEN current_query() LIKE"
+                        + " '%ORDER BY published_at, position' THEN CAST(pg_sleep(4) AS text) = '' ELSE TRUE END)");
+        List<PublishedArchive.Published> archived = new ArrayList<>();
+
+        retention(relay, archived::addAll).run();
+
+        assertThat(archived).hasSize(1);
+        assertThat(strings(SERVER.superuser(), "SELECT id FROM outbox_published"))
+                .isEmpty();
+    }
+
+    private static void publishedAgo(String interval) {
+        execute(
+                SERVER.superuser(),
+                "INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
+                        + " schema_version, content_type, occurred_at, published_at) VALUES ('orders', 0, 1,"
+                        + " gen_random_uuid(), 'order', 'a', 'placed', 1, 'text/plain', now(), now() - interval '"
+                        + interval + "')");
+    }
+
     /** An event trigger stands in for the millions of rows. */
     private static DataSource closedPartitionWhoseBuildRuns(String action) {
         SERVER.install();
         DataSource relay = SERVER.as(SHORT, "outbox_relay");
         partition(relay, "closed", "now() - interval '3 hours'");
+        publishedAgo("150 min");
         execute(
                 SERVER.superuser(),
-                "INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
-                        + " schema_version, content_type, occurred_at, published_at) VALUES ('orders', 0, 1,"
-                        + " gen_random_uuid(), 'order', 'a', 'placed', 1, 'text/plain', now(), now() - interval '150 min')",
                 "CREATE FUNCTION build() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN"
                         + " IF current_query() LIKE '%closed (id)' THEN " + action + "; END IF; END $$",
                 "CREATE EVENT TRIGGER build ON ddl_command_end WHEN TAG IN ('CREATE INDEX') EXECUTE FUNCTION build()");
@@ -183,8 +212,9 @@ class PostgreSqlProductionIT extends ProductionContract {
                         + " %'");
     }
 
-    private static Retention retention(DataSource relay) {
+    private static Retention retention(DataSource relay, PublishedArchive... archives) {
         Duration day = Duration.ofDays(1);
-        return new Retention(relay, schema(relay), new RetentionPeriods(day, day, day), List.of(), System::nanoTime);
+        return new Retention(
+                relay, schema(relay), new RetentionPeriods(day, day, day), List.of(archives), System::nanoTime);
     }
 }
