@@ -104,7 +104,10 @@ public final class ConsumerMetrics implements CallObserver {
             return event.time();
         }
         try {
-            return event.attribute("availableat").map(Instant::parse);
+            // The due time may have passed long before the event was fired.
+            return event.attribute("availableat")
+                    .map(Instant::parse)
+                    .map(due -> event.time().filter(due::isBefore).orElse(due));
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

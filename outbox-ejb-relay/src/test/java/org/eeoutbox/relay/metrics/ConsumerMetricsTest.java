@@ -81,6 +81,15 @@ class ConsumerMetricsTest {
     }
 
     @Test
+    void anEventThatWasFiredAfterItsDueTimeLagsFromItsFiring() {
+        String fired = Instant.EPOCH.plusSeconds(2).toString();
+
+        call(Map.of("time", fired, "schemaversion", "1", "availableat", Instant.EPOCH.toString()), null);
+
+        assertThat(recorded.get(Metric.CONSUMER_LAG)).containsExactly(1_000_000_000L);
+    }
+
+    @Test
     void aSlowCallCountsAsFailingAfterAMinute() {
         slow.add(new SlowCall("orders", "billing", "Billing.on", "1", Duration.ofSeconds(59)));
         assertThat(gauges.get(Metric.SLOW_CALLS).getAsDouble()).isOne();

@@ -125,6 +125,19 @@ public class ClaimReader {
         return sql.list(mapper, query(Source.DUE), shard.channel(), shard.shard(), rows, bytes);
     }
 
+    /** Like {@link #due}, but passes over the events that meet a condition. */
+    public <T extends Claimed> List<T> dueExcept(
+            Sql sql, ShardId shard, Where excluded, int rows, long bytes, Sql.Mapper<T> mapper) throws SQLException {
+        Source due = Source.DUE;
+        String condition = due.condition() + " AND NOT (" + excluded.text() + ")";
+        return sql.list(
+                mapper,
+                query(new Source(due.table(), condition, due.order(), due.extra())),
+                Stream.of(List.of(shard.channel(), shard.shard()), excluded.values(), List.of(rows, bytes))
+                        .flatMap(List::stream)
+                        .toArray());
+    }
+
     /** Reads the first events of a shard, never one without its unpublished predecessors. */
     public <T extends Claimed> Page<T> events(Sql sql, Lock lock, int rows, long bytes, Sql.Mapper<T> mapper)
             throws SQLException {

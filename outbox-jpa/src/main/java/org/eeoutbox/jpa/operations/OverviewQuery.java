@@ -81,7 +81,10 @@ record OverviewQuery(Sql sql, Instant now) {
     }
 
     private static Instant readySince(EventInfo event) {
-        return event.waiting().flatMap(EventInfo.Waiting::until).orElse(event.occurredAt());
+        return event.waiting()
+                .flatMap(EventInfo.Waiting::until)
+                .filter(event.occurredAt()::isBefore)
+                .orElse(event.occurredAt());
     }
 
     private static Optional<String> lateness(EventInfo oldest, Duration lag) {

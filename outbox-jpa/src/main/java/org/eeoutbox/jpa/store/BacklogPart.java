@@ -21,7 +21,7 @@ record BacklogPart(Kind kind, String channel, int shard) {
         /** A shard of outbox_event: the events counted, their first and last position, and the shard's last position. */
         PENDING(3),
         /** A shard of outbox_waiting: the events that are due, those that are due later, and those without a time. */
-        WAITING(3),
+        WAITING(4),
         /** A whole channel: its blocked aggregates, and its quarantined events. */
         FAILED(2);
 
@@ -57,14 +57,21 @@ record BacklogPart(Kind kind, String channel, int shard) {
     }
 
     private String waiting(Syntax syntax, int index) {
+        // The due time may have passed long before the event was fired. Only the first row is read beyond the index.
+        String due = "<= CURRENT_TIMESTAMP";
+        String readySince = "SELECT GREATEST(available_at, occurred_at)" + byTime(due) + syntax.limit(1);
         return "SELECT " + index + ", COUNT(*), (SELECT COUNT(*) FROM " + waiting(syntax, "> CURRENT_TIMESTAMP")
-                + "), (SELECT COUNT(*) FROM " + waiting(syntax, "IS NULL")
-                + "), 0, MIN(available_at), CURRENT_TIMESTAMP FROM " + waiting(syntax, "<= CURRENT_TIMESTAMP");
+                + "), (SELECT COUNT(*) FROM " + waiting(syntax, "IS NULL") + "), 0, (" + readySince
+                + "), CURRENT_TIMESTAMP FROM " + waiting(syntax, due);
     }
 
     private String waiting(Syntax syntax, String time) {
-        return "(SELECT available_at FROM outbox_waiting WHERE channel = ? AND shard = " + shard + " AND available_at "
-                + time + " ORDER BY channel, shard, available_at, position" + syntax.limit(MOST) + ") n";
+        return "(SELECT available_at" + byTime(time) + syntax.limit(MOST) + ") n";
+    }
+
+    private String byTime(String time) {
+        return " FROM outbox_waiting WHERE channel = ? AND shard = " + shard + " AND available_at " + time
+                + " ORDER BY channel, shard, available_at, position";
     }
 
     private static String failed(Syntax syntax, int index) {

@@ -338,7 +338,12 @@ public final class JdbcOutboxStore implements OutboxStore {
             long mostBytes = limits.bytes() / 2;
             Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), shard);
             List<Row> due = reader().due(sql, shard, most, mostBytes, mapper);
-            RunningCalls.without(sql, shard, limits.maxHold(), due).forEach(this::add);
+            RunningCalls running = RunningCalls.find(sql, shard, limits.maxHold(), due);
+            if (due.stream().anyMatch(running::holdsBack)) {
+                // They stay first in the index for as long as the call runs, and must not hide the others.
+                due = reader().dueExcept(sql, shard, running.heldBack(), most, mostBytes, mapper);
+            }
+            due.forEach(this::add);
             List<Row> resuming = rows.stream().filter(Row::isResuming).toList();
             ParkedEvents queues = new ParkedEvents(sql, schema.dialect(), shard);
             for (int i = 0; i < resuming.size() && rows.size() < most && bytes < mostBytes; i++) {

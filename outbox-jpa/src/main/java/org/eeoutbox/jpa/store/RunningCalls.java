@@ -2,10 +2,13 @@ package org.eeoutbox.jpa.store;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -15,17 +18,15 @@ import org.jspecify.annotations.NullMarked;
  * nothing, and its reservation has replaced its due time, so another node would take the later one at once.
  */
 @NullMarked
-final class RunningCalls {
+record RunningCalls(Set<BlockedAggregates.Key> aggregates) {
 
     /** Reservations end within twice the longest hold and ten seconds. The rest allows for nodes with other settings. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
-    private RunningCalls() {}
-
-    /** The due rows of a claim, without those that must wait for a call. */
-    static List<Row> without(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
+    /** Asks the database only if a claim's due rows include one that might have to wait. */
+    static RunningCalls find(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
         if (due.stream().noneMatch(Row::isDelayed)) {
-            return due;
+            return new RunningCalls(Set.of());
         }
         Set<BlockedAggregates.Key> running = new HashSet<>(sql.list(
                 BlockedAggregates.Key::of,
@@ -40,8 +41,21 @@ final class RunningCalls {
         due.stream()
                 .filter(row -> Waiting.RUNNING.equals(row.reason()) && !row.isOrdered())
                 .forEach(row -> running.add(row.aggregate()));
-        return due.stream()
-                .filter(row -> !row.isDelayed() || !running.contains(row.aggregate()))
-                .toList();
+        return new RunningCalls(running);
+    }
+
+    boolean holdsBack(Row row) {
+        return row.isDelayed() && aggregates.contains(row.aggregate());
+    }
+
+    /** {@link #holdsBack} as a condition on outbox_waiting. There must be an aggregate. */
+    Where heldBack() {
+        String any =
+                String.join(" OR ", Collections.nCopies(aggregates.size(), "aggregatetype = ? AND aggregateid = ?"));
+        return new Where(
+                "reason = '" + Waiting.DELAYED + "' AND (" + any + ")",
+                aggregates.stream()
+                        .flatMap(key -> Stream.<Object>of(key.type(), key.id()))
+                        .toList());
     }
 }

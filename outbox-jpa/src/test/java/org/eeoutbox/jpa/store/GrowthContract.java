@@ -112,8 +112,11 @@ abstract class GrowthContract {
         return sent.take().stream().map(text -> text.split("SELECT", -1).length).toList();
     }
 
+    /** Another application's channel has overdue events, so the statistics promise some everywhere. */
     @Test
     void aPollAndAClaimReadNoEventsThatAreDueLaterOrBlocked() throws SQLException {
+        waiting(MANY, 0, Waiting.DELAYED, HOUR.negated());
+        update("UPDATE outbox_waiting SET channel = 'other'");
         waiting(MANY, ScheduledEvents.SHARD, Waiting.SCHEDULED, HOUR);
         waiting(MANY, 0, Waiting.DELAYED, HOUR);
         waiting(MANY, 1, Waiting.BLOCKED, HOUR);
@@ -183,13 +186,25 @@ abstract class GrowthContract {
         Standing standing = backlog.read(TWO).get(CHANNEL);
         assertThat(List.of(standing.pending(), standing.waiting())).containsExactly(170L, 5L);
         assertThat(standing.oldestAge().orElseThrow()).isBetween(Duration.ofSeconds(30), HOUR);
-        ChannelStatus status = new OperationsDatabase(server().as("outbox_operator"), schema)
+        ChannelStatus status = status();
+        assertThat(status.lag()).isBetween(Duration.ofSeconds(30), HOUR);
+        assertThat(status.oldest()).isPresent();
+    }
+
+    @Test
+    void anEventThatIsFiredAfterItsDueTimeIsLateFromItsFiring() throws SQLException {
+        waiting(1, ScheduledEvents.SHARD, Waiting.SCHEDULED, Duration.ofDays(-400));
+
+        assertThat(List.of(backlog.read(TWO).get(CHANNEL).oldestAge().orElseThrow(), status().lag()))
+                .allMatch(age -> age.compareTo(HOUR) < 0);
+    }
+
+    private ChannelStatus status() {
+        return new OperationsDatabase(server().as("outbox_operator"), schema)
                 .inspectAs("test")
                 .overview()
                 .channels()
                 .get(0);
-        assertThat(status.lag()).isBetween(Duration.ofSeconds(30), HOUR);
-        assertThat(status.oldest()).isPresent();
     }
 
     @Test
@@ -208,10 +223,7 @@ abstract class GrowthContract {
     void anotherNodeLeavesTheLaterEventAloneWhileTheEarlierOneIsInASlowCall() throws SQLException {
         List<Claimed> events = claimTwoOverdue();
         ShardId shard = new ShardId(CHANNEL, events.get(0).event().shard());
-        store.reserve(
-                shard,
-                List.of(new Failed(
-                        events.get(0), false, Failed.RUNNING, "", Optional.of(Duration.ofMinutes(2)), true)));
+        reserve(shard, events.get(0));
         OutboxStore another = open();
 
         drain(another, new ArrayDeque<>(another.pending(TWO)));
@@ -220,6 +232,40 @@ abstract class GrowthContract {
         assertThat(store.settle(shard, Outcome.published(events.subList(0, 1)))).isOne();
         drain(another, new ArrayDeque<>(another.pending(TWO)));
         assertThat(count("outbox_published")).isEqualTo(2);
+    }
+
+    @Test
+    void eventsThatWaitForASlowCallDoNotHideTheShardsOtherDueEvents() throws SQLException {
+        Claimed slow = claimTwoOverdue().get(0);
+        ShardId shard = new ShardId(CHANNEL, slow.event().shard());
+        reserve(shard, slow);
+        waiting(LIMITS.rows(), shard.shard(), Waiting.DELAYED, Duration.ofMinutes(-5));
+        update("UPDATE outbox_waiting SET aggregateid = 'a0'");
+        waiting(2, shard.shard(), Waiting.DELAYED, Duration.ofMinutes(-1));
+        waiting(1, shard.shard(), Waiting.RETRY, Duration.ofMinutes(-1));
+
+        drain(new ArrayDeque<>(store.pending(TWO)));
+
+        assertThat(count("outbox_published WHERE aggregateid = 'a1'")).isOne();
+        assertThat(count("outbox_waiting WHERE reason = 'retry'")).isZero();
+        assertThat(count("outbox_published")).isEqualTo(2);
+    }
+
+    private void reserve(ShardId shard, Claimed event) {
+        store.reserve(
+                shard, List.of(new Failed(event, false, Failed.RUNNING, "", Optional.of(Duration.ofMinutes(2)), true)));
+    }
+
+    /** A busy channel always has a claim, so that must not lock the row which a release needs. */
+    @Test
+    void aPollReleasesBesideAClaim() throws SQLException {
+        waiting(1, ScheduledEvents.SHARD, Waiting.SCHEDULED, HOUR.negated());
+        Claim claim = store.claim(new ShardId(CHANNEL, 0), LIMITS).orElseThrow();
+        try (claim) {
+            store.pending(TWO);
+        }
+
+        assertThat(count("outbox_waiting WHERE shard >= 0")).isOne();
     }
 
     private List<Claimed> claimTwoOverdue() throws SQLException {
