@@ -186,8 +186,10 @@ abstract class InnoDbIsolationContract {
             Connection connection = connection();
             AtomicBoolean read = new AtomicBoolean();
             return proxy(Connection.class, (handle, method, arguments) -> {
-                if (read.getAndSet(method.getName().equals("prepareStatement")
-                        && arguments[0].toString().contains("bytes_before"))) {
+                // The timeout is asked for between preparing a statement and executing it.
+                if (!method.getName().equals("getNetworkTimeout")
+                        && read.getAndSet(method.getName().equals("prepareStatement")
+                                && arguments[0].toString().contains("bytes_before"))) {
                     writer.commit();
                 }
                 return method.invoke(connection, arguments);
