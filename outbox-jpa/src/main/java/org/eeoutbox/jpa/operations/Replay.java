@@ -86,7 +86,7 @@ final class Replay {
         return transactions.run("find events", session -> Finder.page(session.sql(), criteria, conditions, PAGE));
     }
 
-    /** The locks keep two replays of the same events apart. Relays go on, since much history can take a while to read. */
+    /** The locks keep two replays of the same events apart. They lock no shard, since much history can take a while to read. */
     private int copy(Session session, EventCriteria criteria, List<Row> rows, Instant due) throws SQLException {
         TreeSet<String> channels = new TreeSet<>();
         rows.forEach(row -> channels.add(row.aggregate().channel()));

@@ -49,7 +49,7 @@ record Session(Sql sql, Dialect dialect, Map<ShardId, Transitions> shards) {
         return dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, id);
     }
 
-    /** Keeps other operators, but not relays, away from a channel until the transaction ends. */
+    /** Keeps other operators away from a channel until the transaction ends. Relays wait only to release scheduled events. */
     void lockAgainstOperators(String channel) throws SQLException {
         String row = "outbox_channel WHERE channel = ?";
         dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, channel);
