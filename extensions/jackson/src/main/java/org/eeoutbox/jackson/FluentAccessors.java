@@ -26,10 +26,14 @@ final class FluentAccessors extends DefaultAccessorNamingStrategy.Provider {
     private static final long serialVersionUID = 1L;
     private static final AccessorNamingStrategy.Provider STANDARD = new DefaultAccessorNamingStrategy.Provider();
 
+    /** A field of such a name caches the method's result, and is no part of the event. */
+    private static final Set<String> CACHES = Set.of("hashCode", "toString");
+
     /** The public method that has a field's name and no parameters. */
     static Optional<AnnotatedMethod> of(AnnotatedField field, AnnotatedClass owner) {
         return Optional.ofNullable(owner.findMethod(field.getName(), new Class<?>[0]))
-                .filter(method -> method.isPublic() && method.getRawReturnType() != void.class);
+                .filter(method -> method.isPublic() && method.getRawReturnType() != void.class)
+                .filter(method -> !CACHES.contains(method.getName()));
     }
 
     @Override

@@ -71,6 +71,37 @@ public class FluentAccessorsTest {
         }
     }
 
+    public static class Cached {
+        private String id = "1";
+        private int hashCode = 7;
+        private String toString = "cached";
+
+        public String id() {
+            return id;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Cached cached && id.equals(cached.id);
+        }
+
+        @Override
+        public int hashCode() {
+            return hashCode;
+        }
+
+        @Override
+        public String toString() {
+            return toString;
+        }
+    }
+
+    public static class CachedBean extends Cached {
+        public String getId() {
+            return id();
+        }
+    }
+
     @JsonIgnoreProperties("note")
     public static class Mixed {
         public String id = "1";
@@ -183,6 +214,13 @@ public class FluentAccessorsTest {
 
         assertThat(configured.serialize(new Mixed())).asString(UTF_8).isEqualTo("{\"id\":\"1\",\"total\":5}");
         assertThat(configured.omissions(Mixed.class)).isEmpty();
+    }
+
+    @Test
+    void aCachedHashCodeOrDescriptionIsNoProperty() {
+        assertThat(json(new Cached())).isEqualTo("{\"id\":\"1\"}");
+        assertThat(payloads.omissions(Cached.class)).isEmpty();
+        assertThat(payloads.omissions(CachedBean.class)).isEmpty();
     }
 
     @Test
