@@ -2,6 +2,7 @@ package org.eeoutbox.relay.kafka;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -27,14 +28,6 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
             "schema.reflection", "false",
             "derive.type", "false");
 
-    /** With this, Confluent's deserializer parses every record as one class, and reports a damaged one as a wrong setting. */
-    private static final String CONFLUENT_CLASS = "specific.protobuf.value.type";
-
-    /** The same for Apicurio's. It needs the class only if it is told that records do not name their message. */
-    private static final String APICURIO_CLASS = "apicurio.registry.deserializer.value.return-class";
-
-    private static final String READS_NAME = "apicurio.registry.serde.read-type-ref";
-
     /** Apicurio's default provider confuses schemas of the same shape, and its other one works by reflection. */
     private static final String DATUM_PROVIDER = "apicurio.registry.avro-datum-provider";
 
@@ -47,14 +40,12 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
 
     private final Deserializer<?> deserializer;
     private final String classHeader;
+    private final Optional<ReturnClass> returnClass;
 
     private KafkaRecordDeserializer(Class<?> type, Map<String, Object> configured) {
         Map<String, Object> properties = new HashMap<>(configured);
         properties.putAll(GENERIC);
-        properties.remove(CONFLUENT_CLASS);
-        if (Boolean.parseBoolean(String.valueOf(properties.getOrDefault(READS_NAME, true)))) {
-            properties.remove(APICURIO_CLASS);
-        }
+        this.returnClass = ReturnClass.takeOver(properties);
         try {
             properties.put(
                     DATUM_PROVIDER,
@@ -91,7 +82,7 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
             throw new OutboxPayloadException(
                     deserializer.getClass().getName() + " has returned null for a record that has a value.");
         }
-        return result;
+        return returnClass.map(type -> type.convert(result, value)).orElse(result);
     }
 
     @Override

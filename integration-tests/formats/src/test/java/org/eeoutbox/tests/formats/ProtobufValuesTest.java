@@ -1,13 +1,16 @@
 package org.eeoutbox.tests.formats;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption.NamePart;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import shop.proto.AddressChanged;
+import shop.proto.Depot;
 import shop.proto.ParcelLeft;
 import shop.proto.ParcelShipped;
 import shop.proto.ParcelWeighed;
@@ -79,6 +83,33 @@ class ProtobufValuesTest {
     }
 
     @Test
+    void aConsumerOfAnyMessageGetsTheReturnClass() throws IOException {
+        ParcelWeighed zero = ParcelWeighed.newBuilder().setSurcharge(0).build();
+        try (Route route = Route.protobuf(Map.of(RETURN_CLASS, ParcelWeighed.class.getName()))) {
+            assertThat(route.deliver(zero, Message.class))
+                    .isInstanceOf(ParcelWeighed.class)
+                    .isEqualTo(zero);
+        }
+    }
+
+    @Test
+    void apicuriosReturnClassStillReadsANestedMessage() throws IOException {
+        Depot.Opened opened = Depot.Opened.newBuilder().setDepotId("1").build();
+        try (Route route = Route.protobuf(Map.of(
+                RETURN_CLASS, Depot.Opened.class.getName(), "apicurio.registry.serde.validation-enabled", "false"))) {
+            assertThat(route.deliver(opened, Depot.Opened.class)).isEqualTo(opened);
+        }
+    }
+
+    @Test
+    void aReturnClassThatNoFormatReadsIsLeftToTheDeserializer() {
+        try (ConsumingChannel channel = new ConsumingChannel(
+                Map.of("value.deserializer", LikeJsonSchema.class.getName(), RETURN_CLASS, URI.class.getName()))) {
+            assertThat(channel.receive("urn:a".getBytes(UTF_8), URI.class)).isEqualTo(URI.create("urn:a"));
+        }
+    }
+
+    @Test
     void aDamagedRecordIsTheEventsFaultDespiteConfluentsSpecificType() {
         try (ConsumingChannel channel = new ConsumingChannel(Map.of(
                 "value.deserializer",
@@ -103,6 +134,23 @@ class ProtobufValuesTest {
         byte[] lockerAndNeighbour = {2 << 3 | 2, 1, 'x', 3 << 3 | 2, 0};
         assertThatThrownBy(() -> protobuf.deserialize(lockerAndNeighbour, ParcelLeft.class))
                 .hasMessageContainingAll("'neighbour'", "oneof");
+    }
+
+    /** Apicurio's deserializer for JSON Schema takes the same setting, and returns a generic value without it. */
+    public static final class LikeJsonSchema implements Deserializer<Object> {
+
+        private boolean specific;
+
+        @Override
+        public void configure(Map<String, ?> settings, boolean isKey) {
+            specific = settings.containsKey(RETURN_CLASS);
+        }
+
+        @Override
+        public Object deserialize(String topic, byte[] data) {
+            String text = new String(data, UTF_8);
+            return specific ? URI.create(text) : text;
+        }
     }
 
     /** Confluent's classes are not on Maven Central. This one reports a damaged record as theirs does. */
