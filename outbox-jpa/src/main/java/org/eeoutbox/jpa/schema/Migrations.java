@@ -132,11 +132,8 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
      * own them. They are not upgraded inside a transaction, which a failure would abort.
      */
     public Optional<String> createAtStartup(String alternatives) throws SQLException {
-        MigrationAttempts attempts = new MigrationAttempts(connection, dialect);
         if (check(false, alternatives).isPresent()) {
-            return connection.getAutoCommit()
-                    ? attempts.run(sql -> check(true, alternatives), failed -> failed < REQUIRED_ATTEMPTS)
-                    : check(true, alternatives);
+            return migrateAtStartup(alternatives, REQUIRED_ATTEMPTS);
         }
         if (pending().isEmpty()) {
             return Optional.empty();
@@ -144,7 +141,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         String cause = " inside a transaction.";
         try {
             if (connection.getAutoCommit()) {
-                return attempts.run(sql -> check(true, alternatives), failed -> failed < OPTIONAL_ATTEMPTS);
+                return migrateAtStartup(alternatives, OPTIONAL_ATTEMPTS);
             }
         } catch (SQLException e) {
             cause = SqlErrors.describe(e);
@@ -154,6 +151,27 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             LOG.log(System.Logger.Level.WARNING, "OUTBOX-150 Cannot upgrade the schema" + cause + " " + pending.get());
         }
         return Optional.empty();
+    }
+
+    private Optional<String> migrateAtStartup(String alternatives, int attempts) throws SQLException {
+        return mayBeginTransaction()
+                ? new MigrationAttempts(connection, dialect)
+                        .run(sql -> check(true, alternatives), failed -> failed < attempts)
+                : check(true, alternatives);
+    }
+
+    /** Within a JTA transaction, Open Liberty reports auto-commit but refuses to change it. */
+    private boolean mayBeginTransaction() throws SQLException {
+        if (!connection.getAutoCommit()) {
+            return false;
+        }
+        try {
+            connection.setAutoCommit(false);
+        } catch (SQLException inJtaTransaction) {
+            return false;
+        }
+        connection.setAutoCommit(true);
+        return true;
     }
 
     /**
