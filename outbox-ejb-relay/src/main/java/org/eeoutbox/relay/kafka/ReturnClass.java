@@ -2,7 +2,7 @@ package org.eeoutbox.relay.kafka;
 
 import java.util.Map;
 import java.util.Optional;
-import org.eeoutbox.internal.payload.PayloadFormats;
+import java.util.ServiceLoader;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadFormat;
 import org.jspecify.annotations.NullMarked;
@@ -41,8 +41,10 @@ record ReturnClass(Class<?> type, PayloadFormat format) {
             Class<?> type = setting instanceof Class<?> given
                     ? given
                     : Class.forName(setting.toString().strip(), false, application);
-            return PayloadFormats.load(application)
-                    .ofGenerated(type)
+            return ServiceLoader.load(PayloadFormat.class, application).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .filter(format -> format.isGenerated(type))
+                    .findFirst()
                     .filter(format -> format.name().equals("protobuf"))
                     .map(format -> new ReturnClass(type, format));
         } catch (ClassNotFoundException e) { // The deserializer reports its own setting.
