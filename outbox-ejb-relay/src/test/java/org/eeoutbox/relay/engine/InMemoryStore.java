@@ -307,10 +307,7 @@ final class InMemoryStore implements OutboxStore, Backlog {
     private Optional<Claim> claim(Transaction transaction, ShardId shard, Limits limits) {
         transaction.enter("claim");
         synchronized (this) {
-            MemoryClaim holder = locks.get(shard);
-            if (paused.contains(shard.channel())
-                    || heldByOthers.contains(shard)
-                    || (holder != null && !holder.isOverdue())) {
+            if (paused.contains(shard.channel()) || heldByOthers.contains(shard) || isLocked(shard)) {
                 return Optional.empty();
             }
             MemoryClaim claim = new MemoryClaim(transaction, shard, limits);
@@ -325,7 +322,35 @@ final class InMemoryStore implements OutboxStore, Backlog {
     @Override
     public int settle(ShardId shard, Outcome outcome) {
         enter("late settle");
-        return apply(shard, outcome, List.of());
+        synchronized (this) {
+            if (changesBlocks(outcome)) {
+                awaitLock(shard);
+            }
+            return apply(shard, outcome, List.of());
+        }
+    }
+
+    private static boolean changesBlocks(Outcome outcome) {
+        return !outcome.failed().isEmpty()
+                || outcome.published().stream()
+                        .map(Row.class::cast)
+                        .anyMatch(row -> row.isWaiting() || row.afterLeftOut());
+    }
+
+    private synchronized void awaitLock(ShardId shard) {
+        try {
+            while (isLocked(shard)) {
+                wait(locks.get(shard).limits.maxHold().toMillis() + 1);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OutboxStoreException("Interrupted while waiting for " + shard + ".", e);
+        }
+    }
+
+    private boolean isLocked(ShardId shard) {
+        MemoryClaim holder = locks.get(shard);
+        return holder != null && !holder.isOverdue();
     }
 
     private synchronized int apply(ShardId shard, Outcome outcome, List<Row> parked) {
@@ -440,6 +465,7 @@ final class InMemoryStore implements OutboxStore, Backlog {
                 }
                 changes.clear();
                 locks.values().removeIf(claim -> claim.transaction == this);
+                InMemoryStore.this.notifyAll();
             }
         }
     }

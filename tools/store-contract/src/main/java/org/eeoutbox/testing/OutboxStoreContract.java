@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -234,6 +236,34 @@ public abstract class OutboxStoreContract extends ClaimContract {
         claim = claim();
         assertThat(texts(claim)).containsExactly("a2");
         claim.close();
+    }
+
+    /** An ack that overtook the other claim would leave the successor parked behind an event that is gone. */
+    @Test
+    public void aLateAckOfARetryFreesWhatAnotherClaimIsAboutToPark() throws Exception {
+        put(SHARD, "a", 1, "a1");
+        Claim first = claim();
+        first.settle(new Outcome(List.of(), List.of(failed(first, "a1", LATER, true))));
+        letWaitingBeDue();
+        Claim retry = claim();
+        Outcome acked = Outcome.published(retry.events());
+        retry.close();
+        put(SHARD, "a", 2, "a2");
+
+        FutureTask<Integer> lateAck = new FutureTask<>(() -> store().settle(SHARD, acked));
+        try (Claim parking = another().claim(SHARD, LIMITS).orElseThrow()) {
+            assertThat(texts(parking)).containsExactly("a1");
+            Thread worker = new Thread(lateAck);
+            worker.start();
+            worker.join(200); // A store that does not wait for the shard gets the chance to overtake.
+            parking.settle(Outcome.NONE);
+        }
+
+        assertThat(lateAck.get(30, TimeUnit.SECONDS)).isEqualTo(1);
+        assertThat(waiting()).isEmpty();
+        try (Claim after = claim()) {
+            assertThat(texts(after)).containsExactly("a2");
+        }
     }
 
     @Test
