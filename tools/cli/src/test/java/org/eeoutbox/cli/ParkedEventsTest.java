@@ -89,7 +89,8 @@ class ParkedEventsTest {
     void doctorReportsParkedEventsThatNobodyRetries() throws SQLException {
         String fix = "outbox.consumer.orders.on-failure=quarantine";
         assertThat(run("doctor").out()).doesNotContain(fix);
-        sql.update("UPDATE outbox_waiting SET available_at = DATEADD(HOUR, -1, NOW())");
+        sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
+                + " available_at = DATEADD(HOUR, -1, NOW())");
         assertThat(run("doctor").out()).contains("Channel 'orders@billing'", "overdue", "consumer 'billing'", fix);
     }
 
