@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Every duration is valid, since it often comes from a remote service. The outbox waits for at least the consumer's
- * {@code attempts.min-delay}, and for at most a day.
+ * <p>Every duration is valid, since it often comes from a remote service. The outbox waits for at most a day, and for at
+ * least a second, or for the consumer's {@code attempts.min-delay} if that is shorter.
  *
  * <p>It is also recognised as the cause of another exception, and as the reason of a nack. It rolls the consumer's transaction
  * back. An EJB container passes it on without logging it or discarding the bean. It may be subclassed.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * @param quarantined quarantined events
  * @param blocked blocked aggregates
  * @param oldest of the pending and the due events that are next in their shards, the one that has been ready for
- *     longest; empty if there is none
+ *     longest; empty if there is none. One that waits at its consumer's request counts as ready since it occurred
  * @param lag the time since {@code oldest} occurred, or became due if it had to wait; zero if there is none
  */
 @NullMarked
@@ -38,7 +38,7 @@ public record ChannelStatus(
         PAUSED,
         /** An external reader publishes it, so pending events may have been published already. */
         EXTERNAL,
-        /** A pending event is more than a minute old, or a waiting one is overdue by as much. */
+        /** An event that is pending, or waits at its consumer's request, is over a minute old, or another is overdue by as much. */
         LAGGING,
         /** It has quarantined events or blocked aggregates. */
         DEGRADED,

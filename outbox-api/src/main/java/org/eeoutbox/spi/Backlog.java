@@ -28,7 +28,36 @@ public interface Backlog {
      * @param blocked aggregates whose next event cannot follow; counted up to a limit
      * @param quarantined events that were given up; counted up to a limit
      * @param paused whether an operator has paused the channel
+     * @param retryAfterAge the age, since its {@code occurredAt}, of the oldest event that waits because its consumer has
+     *     asked for that; empty if there is none among a limited number of the events that are due next
      */
     record Standing(
-            long pending, Optional<Duration> oldestAge, long waiting, long blocked, long quarantined, boolean paused) {}
+            long pending,
+            Optional<Duration> oldestAge,
+            long waiting,
+            long blocked,
+            long quarantined,
+            boolean paused,
+            Optional<Duration> retryAfterAge) {
+
+        /**
+         * Describes a channel on which no consumer has asked for a wait.
+         *
+         * @param pending events that may leave now
+         * @param oldestAge since when the first of those waits
+         * @param waiting events that may not leave yet
+         * @param blocked aggregates whose next event cannot follow
+         * @param quarantined events that were given up
+         * @param paused whether an operator has paused the channel
+         */
+        public Standing(
+                long pending,
+                Optional<Duration> oldestAge,
+                long waiting,
+                long blocked,
+                long quarantined,
+                boolean paused) {
+            this(pending, oldestAge, waiting, blocked, quarantined, paused, Optional.empty());
+        }
+    }
 }

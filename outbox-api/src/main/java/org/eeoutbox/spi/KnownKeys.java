@@ -22,6 +22,7 @@ public final class KnownKeys {
     /** Keys of one consumer. */
     private static final Pattern OF_CONSUMER =
             Pattern.compile("outbox\\.(inbox\\..+\\.order|consumer\\..+\\.(unknown-types|on-failure"
+                    + "|attempts\\.(max|min-delay|max-delay)|permanent-failures|retry-after"
                     + "|concurrency|slow-after|spare-threads|timeout))");
 
     /** What Kubernetes sets for a service whose name begins like our keys. */
@@ -31,6 +32,7 @@ public final class KnownKeys {
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
             Pattern.compile("OUTBOX_(CHANNEL_.+_(FORMAT|MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
+                    + "|CONSUMER_.+_(ATTEMPTS_(MAX|MIN_DELAY|MAX_DELAY)|PERMANENT_FAILURES|RETRY_AFTER)"
                     + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE|CONCURRENCY|SLOW_AFTER|SPARE_THREADS|TIMEOUT))");
 
     private static final List<String> KEYS = List.of(
@@ -52,8 +54,13 @@ public final class KnownKeys {
             "outbox.channel.<name>.on-quarantine",
             "outbox.channel.<name>.rollout",
             Channels.CHANNELS_KEY,
+            "outbox.consumer.<channel>.attempts.max",
+            "outbox.consumer.<channel>.attempts.max-delay",
+            "outbox.consumer.<channel>.attempts.min-delay",
             "outbox.consumer.<channel>.concurrency",
             "outbox.consumer.<channel>.on-failure",
+            "outbox.consumer.<channel>.permanent-failures",
+            "outbox.consumer.<channel>.retry-after",
             "outbox.consumer.<channel>.slow-after",
             "outbox.consumer.<channel>.spare-threads",
             "outbox.consumer.<channel>.timeout",

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class CallOutcome {
 
     private final Method method;
+    private final Predicate<Throwable> rollsBack;
     private @Nullable Throwable failure;
     private @Nullable Throwable inboxFailure;
     private @Nullable AtomicBoolean committed;
@@ -30,7 +32,28 @@ public final class CallOutcome {
      * @param method the consumer
      */
     public CallOutcome(Method method) {
+        this(method, thrown -> false);
+    }
+
+    /**
+     * Begins a call whose consumer has a retry policy.
+     *
+     * @param method the consumer
+     * @param rollsBack selects the exceptions after which the transaction must not commit, whatever the method declares
+     */
+    public CallOutcome(Method method, Predicate<Throwable> rollsBack) {
         this.method = method;
+        this.rollsBack = rollsBack;
+    }
+
+    /**
+     * Tells whether an exception overrides the method's own rollback rules.
+     *
+     * @param thrown by the method
+     * @return whether its transaction has to roll back
+     */
+    public boolean rollsBack(Throwable thrown) {
+        return rollsBack.test(thrown);
     }
 
     /**

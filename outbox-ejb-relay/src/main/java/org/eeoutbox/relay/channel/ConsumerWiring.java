@@ -47,8 +47,7 @@ public final class ConsumerWiring {
             return Optional.empty();
         }
         ConfigReader reader = new ConfigReader(facts.config());
-        var defaults = new DeliveryEngine.Defaults(
-                RelaySettings.source(reader), RelaySettings.workers(reader), RelaySettings.retry(reader));
+        var defaults = new DeliveryEngine.Defaults(RelaySettings.source(reader), RelaySettings.workers(reader));
         boolean parks =
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);

@@ -10,6 +10,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.consumer.RetrySettings;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
 
@@ -74,7 +75,7 @@ public record RelaySettings(
                 minDelay,
                 settings.duration(MAX_DELAY_KEY, longPreset, minDelay, Duration.ofHours(1)),
                 workers(settings),
-                retry(settings),
+                RetrySettings.ofApplication(settings),
                 policies(settings, channels));
         return new RelaySettings(
                 relay,
@@ -100,16 +101,6 @@ public record RelaySettings(
 
     private static Duration zeroIfOff(ConfigReader settings, String key, Duration fallback, Duration max) {
         return settings.isOff(key) ? Duration.ZERO : settings.duration(key, fallback, Duration.ZERO, max);
-    }
-
-    static RelayConfig.Retry retry(ConfigReader settings) {
-        Duration longest = Duration.ofDays(1);
-        Duration minDelay = settings.duration("outbox.attempts.min-delay", Duration.ofSeconds(1), MILLI, longest);
-        Duration preset = minDelay.compareTo(Duration.ofMinutes(5)) > 0 ? minDelay : Duration.ofMinutes(5);
-        return new RelayConfig.Retry(
-                settings.number("outbox.attempts.max", 10, 1, 1000),
-                minDelay,
-                settings.duration("outbox.attempts.max-delay", preset, minDelay, longest));
     }
 
     private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels) {

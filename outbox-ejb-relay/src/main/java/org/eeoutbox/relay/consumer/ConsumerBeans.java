@@ -119,6 +119,7 @@ public final class ConsumerBeans {
                     plan.channel(),
                     new Dispatcher.Consumers(
                             plan.settings(),
+                            plan.retries(),
                             plan.source() == ConsumerPlan.Source.LOCAL,
                             byName(plan.channel()),
                             deserializer));

@@ -59,6 +59,10 @@ public enum ConsumerLog implements LogMessage {
             Level.WARNING,
             "The consumer group of channel '%s' is named after a class. If that class is renamed or moved, the whole topic is processed again. Add this line to the configuration: %sgroup.id=%s"),
     UNEXPECTED(337, Level.ERROR, "Unexpected error in the delivery of channel '%s'; it is retried."),
+    WAITS(
+            338,
+            Level.WARNING,
+            "The consumer %s has asked to get event %s of channel '%s' again in %s. The later events of its aggregate wait too. Cause: %s"),
     CONNECTOR_WARNING(345, Level.WARNING, "For the consumers of channel '%s', %s");
 
     private static final int MAX_TEXT = 500;

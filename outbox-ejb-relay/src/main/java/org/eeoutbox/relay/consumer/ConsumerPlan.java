@@ -12,6 +12,7 @@ import java.util.Optional;
 public record ConsumerPlan(
         Source source,
         ConsumerSettings settings,
+        RetryPolicies retries,
         Map<ConsumerMethod, EventSelector> methods,
         Optional<IncomingChannel> incoming) {
 

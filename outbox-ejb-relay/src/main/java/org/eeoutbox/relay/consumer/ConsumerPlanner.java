@@ -61,6 +61,7 @@ public final class ConsumerPlanner {
             ConsumerPlan plan = new ConsumerPlan(
                     source,
                     settings,
+                    new RetrySettings(config, facts).read(channel),
                     Collections.unmodifiableMap(methods),
                     name.map(each -> reader.read(each, settings)));
             plan.subscription().ifPresent(incoming -> check(incoming, settings));
@@ -73,6 +74,7 @@ public final class ConsumerPlanner {
         return new ConsumerPlan(
                 plan.source(),
                 plan.settings(),
+                plan.retries(),
                 plan.methods(),
                 plan.incoming().map(early -> reader.with(maps).read(early.name(), plan.settings())));
     }
@@ -212,8 +214,7 @@ public final class ConsumerPlanner {
 
     /** What the log is to say of the refined plans. */
     public List<Notice> notices(List<ConsumerPlan> plans, boolean relaying) {
-        List<Notice> notices = new ArrayList<>(
-                RouteChecks.unusedKeys(plans.stream().map(ConsumerPlan::channel).toList(), config));
+        List<Notice> notices = new ArrayList<>(RouteChecks.unusedKeys(plans, config));
         for (ConsumerPlan plan : plans) {
             notices.addAll(plan.incoming()
                     .map(incoming -> notices(plan.channel(), incoming.properties()))

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.consumer;
 import static java.util.Objects.requireNonNull;
 
 import jakarta.enterprise.inject.Instance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.engine.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ public final class Dispatcher {
     /** One channel's methods by consumer, in the order in which they are called. */
     record Consumers(
             ConsumerSettings settings,
+            RetryPolicies retries,
             boolean local,
             Map<String, List<ConsumerBean>> byName,
             @Nullable ChannelDeserializer deserializer) {
@@ -80,6 +83,11 @@ public final class Dispatcher {
     /** How a channel's consumers are served. */
     public ConsumerSettings settings(String channel) {
         return of(channel).settings();
+    }
+
+    /** How the failures of a channel's consumers are retried. */
+    public RetryPolicies retries(String channel) {
+        return of(channel).retries();
     }
 
     /** Whether a channel's events come from the application's own outbox. */
@@ -129,6 +137,7 @@ public final class Dispatcher {
             }
             return Optional.of(new Failure(consumer, e));
         }
+        RetryPolicy policy = all.retries().of(consumer);
         List<Failure> failures = new ArrayList<>();
         selected.forEach((target, choice) -> {
             ConsumerMethod method = target.consumer();
@@ -137,13 +146,28 @@ public final class Dispatcher {
                     consumer,
                     method.name(),
                     takesBytes(choice) ? event : deserialized,
-                    new CallOutcome(method.method()));
+                    new CallOutcome(method.method(), policy::hasRuleFor));
             invoker.call(target, choice, call, observer).ifPresent(cause -> {
-                ConsumerLog.FAILED.limited(limiter, call.method(), cause, call.method(), call.eventId(), channel);
+                logFailure(call, cause, policy);
                 failures.add(new Failure(call.method(), cause));
             });
         });
         return failures.stream().findFirst();
+    }
+
+    /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
+    private void logFailure(Call call, Throwable cause, RetryPolicy policy) {
+        String method = call.method();
+        Duration wait =
+                policy.ruleFor(cause).flatMap(RetryPolicy.Rule::retryAfter).orElse(null);
+        if (wait == null) {
+            ConsumerLog.FAILED.limited(limiter, method, cause, method, call.eventId(), call.channel());
+        } else {
+            ConsumerLog.WAITS.limited(
+                    limiter,
+                    method,
+                    () -> List.of(method, call.eventId(), call.channel(), wait, FailureText.withRootCause(cause)));
+        }
     }
 
     /** A plain producer of Avro or Protobuf sends no event type, which is not needed where there is only one class. */

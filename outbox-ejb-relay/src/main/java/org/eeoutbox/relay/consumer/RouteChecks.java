@@ -23,10 +23,13 @@ import org.eeoutbox.spi.MappedEvent;
 /** Finds consumers and settings that name the wrong channel. */
 final class RouteChecks {
 
+    private static final List<String> ATTRIBUTES = Stream.concat(
+                    ConsumerSettings.ATTRIBUTES.stream(), RetrySettings.ATTRIBUTES.stream())
+            .toList();
     private static final Pattern KEY =
-            Pattern.compile("outbox\\.consumer\\..+\\.(" + String.join("|", ConsumerSettings.ATTRIBUTES) + ")");
+            Pattern.compile("outbox\\.consumer\\..+\\.(" + String.join("|", ATTRIBUTES) + ")");
     private static final Pattern VARIABLE = Pattern.compile("OUTBOX_CONSUMER_.+_("
-            + ConsumerSettings.ATTRIBUTES.stream().map(KnownKeys::variable).collect(Collectors.joining("|")) + ")");
+            + ATTRIBUTES.stream().map(KnownKeys::variable).collect(Collectors.joining("|")) + ")");
 
     private RouteChecks() {}
 
@@ -76,10 +79,10 @@ final class RouteChecks {
     }
 
     /** A warning for each {@code outbox.consumer} key or environment variable that names none of these channels. */
-    static List<Notice> unusedKeys(List<String> channels, Config config) {
-        List<String> used = channels.stream()
-                .flatMap(channel ->
-                        ConsumerSettings.ATTRIBUTES.stream().map(attribute -> ConsumerSettings.key(channel, attribute)))
+    static List<Notice> unusedKeys(List<ConsumerPlan> plans, Config config) {
+        List<String> channels = plans.stream().map(ConsumerPlan::channel).toList();
+        List<String> used = plans.stream()
+                .flatMap(RouteChecks::keys)
                 .flatMap(key -> Stream.of(key, KnownKeys.variable(key)))
                 .toList();
         return new ConfigReader(config)
@@ -89,5 +92,14 @@ final class RouteChecks {
                                         || (KEY.matcher(key).matches() && !KnownKeys.isGuessed(config, key))))
                         .map(key -> Notice.of(ConsumerLog.UNUSED_KEY, key, channels))
                         .toList();
+    }
+
+    private static Stream<String> keys(ConsumerPlan plan) {
+        return Stream.concat(
+                ATTRIBUTES.stream().map(plan.settings()::key),
+                plan.retries().consumers().keySet().stream()
+                        .map(consumer -> RetrySettings.scope(plan.channel(), consumer))
+                        .flatMap(scope -> RetrySettings.ATTRIBUTES.stream()
+                                .map(attribute -> ConsumerSettings.key(scope, attribute))));
     }
 }

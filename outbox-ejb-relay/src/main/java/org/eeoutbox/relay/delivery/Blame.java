@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.relay.engine.RedactedException;
@@ -45,9 +46,10 @@ final class Blame {
                 && !TEMPORARY.matcher(String.valueOf(sql.getMessage())).find();
     }
 
-    /** Whether some database was unavailable, not necessarily ours. */
+    /** Whether some database was unavailable, not necessarily ours, and the consumer has not said when to call again. */
     static boolean isConnectionFailure(Throwable failure) {
         return causes(failure)
+                .takeWhile(cause -> !(cause instanceof RetryAfterException))
                 .anyMatch(cause -> cause instanceof SQLTransientConnectionException
                         || cause instanceof SQLNonTransientConnectionException
                         || cause instanceof SQLRecoverableException

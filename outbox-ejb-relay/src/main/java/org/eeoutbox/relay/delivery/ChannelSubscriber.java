@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +24,8 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
+import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.delivery.InPlaceRetries.Tally;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -40,12 +43,13 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     record Consumers(Function<Object, Envelope> reader, Function<Envelope, Attempt> delivery, Runnable reportFailure) {}
 
     private final ConsumerSettings settings;
-    private final RelayConfig.Retry retry;
+    private final RetryPolicy ofChannel;
     private final RetryDelays delays;
     private final Consumers consumers;
     private final CallScheduler.Source source;
     private final AckWindow window;
     private final Stalls stalls;
+    private final RetryLog log;
     private final Function<Message<?>, @Nullable Assignment> assignments;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
@@ -74,10 +78,11 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             Function<Message<?>, @Nullable Assignment> assignments) {
         this.assignments = assignments;
         this.settings = settings;
-        this.retry = retry;
-        this.delays = new RetryDelays(retry, settings.onFailure(), Math::random);
+        this.ofChannel = RetryPolicy.of(retry);
+        this.delays = new RetryDelays(ofChannel, settings.onFailure(), Math::random);
         this.consumers = consumers;
         this.stalls = new Stalls(settings, System::nanoTime);
+        this.log = new RetryLog(settings, limiter);
         this.source = scheduler.newSource();
         this.window = new AckWindow(
                 settings.concurrency().isPresent() || settings.parks() ? MAX_UNACKED : 1, this::requestMore);
@@ -170,6 +175,10 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         return assignment;
     }
 
+    private List<Setback> setbacks(Attempt.Failed failed) {
+        return failed.setbacks().isEmpty() ? List.of(Setback.of("", failed.failure(), ofChannel)) : failed.setbacks();
+    }
+
     /** One message, until it is acked, nacked or dropped. Its runs follow each other. */
     private final class Received implements Job.Task {
 
@@ -178,10 +187,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         private final AckWindow.Slot slot;
         private @Nullable Envelope event;
         private @Nullable Attempt attempt;
-        private int failures;
-
-        /** Only the failures that were the event's fault. */
-        private int attempts;
+        private final InPlaceRetries retries = new InPlaceRetries(settings.onFailure(), Math::random);
 
         /** The partition was revoked between the calls of one run. */
         private volatile boolean cutShort;
@@ -254,6 +260,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                 window.failed(slot);
                 return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
             }
+            Set<String> notDue = retries.notDue(System.nanoTime());
             Attempt.Result result;
             try {
                 if (attempt == null) {
@@ -261,17 +268,17 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                             .delivery()
                             .apply(event == null ? consumers.reader().apply(message) : event);
                 }
-                result = attempt.run(watch);
+                result = attempt.run(watch, notDue);
             } catch (RuntimeException | LinkageError e) {
                 consumers.reportFailure().run();
-                return failed(e);
+                result = new Attempt.Failed(new Failure(settings.channel(), e));
             }
             if (result instanceof Attempt.Waiting waiting) {
                 return Job.Next.retryAfter(waiting.nanos());
             }
-            return result instanceof Attempt.Failed failed
-                    ? failed(failed.failure().cause())
-                    : ack();
+            List<Setback> setbacks = result instanceof Attempt.Failed failure ? setbacks(failure) : List.of();
+            List<Tally> failed = retries.record(notDue, setbacks, System.nanoTime());
+            return retries.isEmpty() ? ack() : retryOrGiveUp(failed);
         }
 
         @Override
@@ -279,38 +286,23 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             requireNonNull(attempt).timedOut(consumer, failure);
         }
 
-        private Job.Next failed(Throwable cause) {
-            boolean excused = Blame.isExcused(cause);
+        private Job.Next retryOrGiveUp(List<Tally> failed) {
             window.failed(slot);
-            failures++;
-            attempts += excused ? 0 : 1;
             String id = event == null ? "without id" : Call.idOf(event);
-            String channel = settings.channel();
-            stalls.retrying(this, id, cause);
-            boolean skip = settings.onFailure() == OnFailure.SKIP;
+            failed.stream().findFirst().ifPresent(first -> stalls.retrying(this, id, first.last()));
             if (stopped) {
                 return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
-            } else if (attempts < retry.maxAttempts()) {
-                // A consumer's own failure has been logged with its stack trace, but not the store's.
-                ConsumerLog.RETRYING.limited(limiter, channel, excused ? cause : null, id, channel, cause);
-            } else if (skip || settings.onFailure() == OnFailure.NACK) {
-                Job.Next next = skip ? skip() : nack(cause);
-                ConsumerLog.EXHAUSTED.log(cause, id, channel, attempts, skip ? "is skipped" : "is nacked");
-                return next;
-            } else {
-                ConsumerLog.EXHAUSTED.limited(
-                        limiter,
-                        channel,
-                        cause,
-                        id,
-                        channel,
-                        attempts,
-                        settings.parks()
-                                ? "cannot be parked, so it blocks later ones while it is retried. See the cause"
-                                : "blocks later ones while it is retried. Fix the cause, or set '"
-                                        + settings.key("on-failure") + "'");
             }
-            return Job.Next.retryAfter(excused ? delays.afterOutage(failures) : delays.afterAttempt(attempts));
+            Tally last = retries.givenUp().orElse(null);
+            if (last == null) {
+                failed.stream().filter(tally -> !retries.isOver(tally)).forEach(tally -> log.retrying(id, tally));
+                return Job.Next.retryAfter(retries.untilDue(System.nanoTime()));
+            }
+            Job.Next next = settings.onFailure() == OnFailure.SKIP
+                    ? skip()
+                    : nack(last.last().cause());
+            log.givenUp(id, last);
+            return next;
         }
 
         /** If the inbox cannot be told, the scheduler runs the job again. */

@@ -20,7 +20,7 @@ final class CopyId {
      * header reaches a consumer that is added later, so no other copy can stand in for it.
      */
     private static final Set<String> OF_A_DELIVERY =
-            Set.of("JMSXDeliveryCount", "x-delivery-count", ParkedCopy.METHOD, ParkedCopy.TAKEN_BY);
+            Set.of("JMSXDeliveryCount", "x-delivery-count", ParkedCopy.METHOD, ParkedCopy.TAKEN_BY, ParkedCopy.FAILURE);
 
     /** These differ when a producer sends an event again. */
     private static final Set<String> OF_A_SEND = Set.of(

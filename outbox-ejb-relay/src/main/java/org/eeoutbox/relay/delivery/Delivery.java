@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RelayedEvent;
@@ -75,7 +76,12 @@ final class Delivery {
     }
 
     Attempt parked(LocalRow copy, String consumer) {
-        return new OfCopy(copy, consumer);
+        return parked(copy, consumer, RecordedFailure.of(copy.event().message(), consumer));
+    }
+
+    /** A recorded failure stands in for the copy's first call. */
+    Attempt parked(LocalRow copy, String consumer, Optional<Failure> recorded) {
+        return new OfCopy(copy, consumer, recorded);
     }
 
     private static Envelope relayed(Envelope event) {
@@ -129,6 +135,15 @@ final class Delivery {
             timedOut.put(consumer, failure);
         }
 
+        Setback setback(String consumer, Failure failure) {
+            return Setback.of(consumer, failure, dispatcher.retries(channel).of(consumer));
+        }
+
+        Result result(String consumer, Optional<Failure> failure) {
+            return failure.<Result>map(each -> Failed.of(List.of(setback(consumer, each))))
+                    .orElseGet(Done::new);
+        }
+
         Optional<Failure> call(String consumer, Envelope event, CallObserver watch) {
             Failure reported = timedOut.remove(consumer);
             if (reported != null) {
@@ -150,19 +165,27 @@ final class Delivery {
 
         @Override
         public Result run(CallObserver watch) {
-            List<Result> failures = new ArrayList<>();
+            return run(watch, Set.of());
+        }
+
+        @Override
+        public Result run(CallObserver watch, Set<String> leftOut) {
+            List<Setback> failures = new ArrayList<>();
             for (String consumer : List.copyOf(remaining)) {
+                if (leftOut.contains(consumer)) {
+                    continue;
+                }
                 Result result = serve(consumer, watch);
                 if (result instanceof Done) {
                     remaining.remove(consumer);
-                } else if (result instanceof Failed) {
-                    failures.add(result);
+                } else if (result instanceof Failed failed) {
+                    failures.addAll(failed.setbacks());
                 }
             }
             if (!failures.isEmpty()) {
-                return failures.get(0);
+                return Failed.of(failures);
             }
-            return remaining.isEmpty() ? new Done() : new Waiting(FIRST_WAIT_NANOS << waits++);
+            return leftOut.containsAll(remaining) ? new Done() : new Waiting(FIRST_WAIT_NANOS << waits++);
         }
 
         private Result serve(String consumer, CallObserver watch) {
@@ -171,9 +194,9 @@ final class Delivery {
                 if (row != null) {
                     row.requireUnchanged();
                 }
-                return hold == null ? Attempt.result(call(consumer, event, watch)) : callOrPark(consumer, hold, watch);
+                return hold == null ? result(consumer, call(consumer, event, watch)) : callOrPark(consumer, hold, watch);
             } catch (RuntimeException e) {
-                return new Failed(new Failure(consumer, e));
+                return result(consumer, Optional.of(new Failure(consumer, e)));
             }
         }
 
@@ -191,13 +214,28 @@ final class Delivery {
                 case CALL -> {
                     Failure failure = call(consumer, event, watch).orElse(null);
                     if (failure == null || Blame.isExcused(failure.cause())) {
-                        return Attempt.result(Optional.ofNullable(failure));
+                        return result(consumer, Optional.ofNullable(failure));
                     }
-                    UUID id = hold.parkFailed(copy.get(), original);
-                    ConsumerLog.PARKED.limited(
-                            limiter, consumer, null, Call.idOf(event), channel, consumer, id, hold.channel());
+                    return parkFailed(setback(consumer, failure), hold, copy);
                 }
             }
+            return new Done();
+        }
+
+        /** A wait is also kept for an event that cannot be parked. */
+        private Result parkFailed(Setback setback, Hold hold, Supplier<OutboxMessage> copy) {
+            UUID id;
+            try {
+                id = hold.parkFailed(RecordedFailure.addTo(copy.get(), setback), row == null ? null : row.event());
+            } catch (OutboxMessageException e) {
+                if (setback.kind() == Setback.Kind.WAIT) {
+                    return Failed.of(List.of(setback));
+                }
+                throw e;
+            }
+            String consumer = setback.consumer();
+            ConsumerLog.PARKED.limited(
+                    limiter, consumer, null, Call.idOf(event), channel, consumer, id, hold.channel());
             return new Done();
         }
 
@@ -213,16 +251,27 @@ final class Delivery {
     private final class OfCopy extends Calling {
         private final LocalRow copy;
         private final String consumer;
+        private final Optional<Failure> recorded;
 
-        OfCopy(LocalRow copy, String consumer) {
+        OfCopy(LocalRow copy, String consumer, Optional<Failure> recorded) {
             super(copy);
             this.copy = copy;
             this.consumer = consumer;
+            this.recorded = recorded;
         }
 
         @Override
         public Result run(CallObserver watch) {
-            copy.requireUnchanged();
+            try {
+                copy.requireUnchanged();
+                return recorded.isPresent() && parking.get().isUntried(copy.event().id()) ? result(consumer, recorded) : deliver(watch);
+            } catch (RuntimeException e) {
+                // Such as headers that were repaired wrongly.
+                return result(consumer, Optional.of(new Failure(consumer, e)));
+            }
+        }
+
+        private Result deliver(CallObserver watch) {
             OutboxMessage message = copy.event().message();
             boolean local = dispatcher.isLocal(channel);
             Envelope event = ParkedCopy.restore(message, parking.get().followsSkip(copy.event(), consumer));
@@ -230,7 +279,7 @@ final class Delivery {
             if (failure.isEmpty()) {
                 handOver(message, event.metadata());
             }
-            return Attempt.result(failure);
+            return result(consumer, failure);
         }
 
         /** A consumer that was added for an unknown type has no copy of its own, so it gets one now. */

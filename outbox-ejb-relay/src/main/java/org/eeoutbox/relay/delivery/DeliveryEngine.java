@@ -20,7 +20,6 @@ import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.engine.Publisher;
-import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +35,10 @@ public final class DeliveryEngine {
      *
      * @param source the CloudEvents source of local events
      * @param localConcurrency the default concurrency of a local channel
-     * @param retry the attempts of a received event
      */
-    public record Defaults(String source, int localConcurrency, RelayConfig.Retry retry) {}
+    public record Defaults(String source, int localConcurrency) {}
 
     private final Dispatcher dispatcher;
-    private final Defaults defaults;
     private final Map<String, CallScheduler> schedulers = new HashMap<>();
     private final Map<String, Delivery> deliveries = new HashMap<>();
     private final Map<String, LocalDestination> destinations = new HashMap<>();
@@ -52,7 +49,6 @@ public final class DeliveryEngine {
     /** The parking is asked for on channels with {@code on-failure=quarantine}, and when a local call outlasts its claim. */
     public DeliveryEngine(Dispatcher dispatcher, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
         this.dispatcher = dispatcher;
-        this.defaults = defaults;
         this.calls = new Calls(dispatcher, () -> stopping);
         for (String channel : dispatcher.channels()) {
             ConsumerSettings settings = dispatcher.settings(channel);
@@ -115,7 +111,7 @@ public final class DeliveryEngine {
                 dispatcher.support()::read, delivery::received, () -> dispatcher.reportFailure(channel));
         var subscriber = new ChannelSubscriber(
                 dispatcher.settings(channel),
-                defaults.retry(),
+                dispatcher.retries(channel).channel().attempts(),
                 requireNonNull(schedulers.get(channel)),
                 consumers,
                 assignments);
@@ -142,6 +138,14 @@ public final class DeliveryEngine {
                 .flatMap(subscriber -> subscriber.stalls().find(slowCalls()).stream())
                 .sorted(Comparator.comparing(StalledConsumer::channel))
                 .toList();
+    }
+
+    /** For how long the oldest failing or waiting message of a broker's channel has been retried on this node; else zero. */
+    public Duration retryAge(String channel) {
+        return subscribers.stream()
+                .flatMap(subscriber -> subscriber.stalls().retryAge(channel).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     /** No consumer is called before this. */

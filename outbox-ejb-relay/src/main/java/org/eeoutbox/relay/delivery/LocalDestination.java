@@ -6,8 +6,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,7 +15,6 @@ import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
-import org.eeoutbox.relay.engine.AttributedFailure;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.broker.SendAbortedException;
@@ -82,13 +79,13 @@ final class LocalDestination implements Destination {
                 return fail(new SendAbortedException());
             } catch (RuntimeException e) {
                 // Such as a parked event whose headers were repaired wrongly.
-                return fail(nack(new Failure(channel, e)));
+                return fail(LocalNacks.of(new Attempt.Failed(new Failure(channel, e))));
             }
             if (outcome instanceof Attempt.Waiting waiting) {
                 return Job.Next.retryAfter(waiting.nanos());
             }
             return outcome instanceof Attempt.Failed failed
-                    ? fail(nack(failed.failure()))
+                    ? fail(LocalNacks.of(failed))
                     : Job.Next.finish(() -> result.complete(null));
         }
 
@@ -100,16 +97,6 @@ final class LocalDestination implements Destination {
         public void timedOut(String consumer, Failure failure) {
             attempt.timedOut(consumer, failure);
         }
-    }
-
-    /** The engine would take a bare {@link TimeoutException} for its own send timeout. */
-    private static AttributedFailure nack(Failure failure) {
-        Throwable cause = failure.cause();
-        return new AttributedFailure(
-                failure.where(),
-                cause instanceof TimeoutException || cause instanceof SendAbortedException
-                        ? new ExecutionException(cause)
-                        : cause);
     }
 
     @Override

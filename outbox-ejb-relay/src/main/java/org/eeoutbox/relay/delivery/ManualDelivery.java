@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.engine.AttributedFailure;
 
 /**
  * The engine's delivery without its schedulers, for the test kit: each method makes one attempt on the calling thread, and
@@ -20,7 +23,17 @@ import org.eeoutbox.relay.consumer.Dispatcher;
  */
 public final class ManualDelivery {
 
+    /**
+     * A failed delivery of a row.
+     *
+     * @param cause what the consumer has thrown
+     * @param forRelay makes the relay count the attempt by the consumer's policy, and postpone the row until the kit makes it due
+     */
+    public record Nack(Throwable cause, AttributedFailure forRelay) {}
+
     private record Parked(Delivery delivery, String consumer) {}
+
+    private static final Duration NEVER = Duration.ofDays(1);
 
     private final Supplier<Parking> parking;
     private final Map<String, Delivery> deliveries = new HashMap<>();
@@ -47,17 +60,25 @@ public final class ManualDelivery {
 
     /** Delivers an event that has no row in the outbox, to a channel that has consumers. */
     public Optional<Throwable> received(String channel, Envelope event) {
-        return run(of(channel).received(event));
+        return run(of(channel).received(event)).map(failed -> failed.failure().cause());
     }
 
     /** Delivers a row that the relay has claimed: a local event, or a parked copy. */
-    public Optional<Throwable> claimed(OutboxEvent event, String source) {
+    public Optional<Nack> claimed(OutboxEvent event, String source) {
         LocalRow row = new LocalRow(event, parking);
         Parked copy = parked.get(event.channel());
-        return run(
-                copy == null
-                        ? of(event.channel()).local(row, source)
-                        : copy.delivery().parked(row, copy.consumer()));
+        return run(copy == null ? of(event.channel()).local(row, source) : withoutWait(copy, row))
+                .map(failed -> new Nack(failed.failure().cause(), LocalNacks.of(failed, NEVER)));
+    }
+
+    /** The kit skips every delay. */
+    private static Attempt withoutWait(Parked copy, LocalRow row) {
+        return copy.delivery()
+                .parked(
+                        row,
+                        copy.consumer(),
+                        RecordedFailure.of(row.event().message(), copy.consumer())
+                                .filter(failure -> failure.cause() instanceof PermanentFailureException));
     }
 
     private Delivery of(String channel) {
@@ -65,13 +86,11 @@ public final class ManualDelivery {
     }
 
     /** No queue drains meanwhile, so an attempt's few waits take no time. */
-    private static Optional<Throwable> run(Attempt attempt) {
+    private static Optional<Attempt.Failed> run(Attempt attempt) {
         Attempt.Result result;
         do {
             result = attempt.run(CallObserver.NONE);
         } while (result instanceof Attempt.Waiting);
-        return result instanceof Attempt.Failed failed
-                ? Optional.of(failed.failure().cause())
-                : Optional.empty();
+        return result instanceof Attempt.Failed failed ? Optional.of(failed) : Optional.empty();
     }
 }

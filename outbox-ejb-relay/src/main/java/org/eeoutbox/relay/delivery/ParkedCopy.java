@@ -43,6 +43,9 @@ final class ParkedCopy {
     /** The {@link #names} of the channel's consumers, none of which takes the event. */
     static final String UNKNOWN_TO = OWN + "unknown-to";
 
+    /** A {@link RecordedFailure}. Consumers do not see it. */
+    static final String FAILURE = OWN + "failure";
+
     private static final String CONTENT_TYPE = "content-type";
     private static final String DATA_CONTENT_TYPE = "datacontenttype";
     private static final String NO_CONTENT_TYPE = "application/octet-stream";
@@ -114,7 +117,8 @@ final class ParkedCopy {
 
     /** The same copy for another consumer, whose method takes it. */
     static OutboxMessage forAnother(OutboxMessage copy, String channel, String method) {
-        return copy.toBuilder().channel(channel).header(METHOD, method).build();
+        OutboxMessage.Builder other = copy.toBuilder().channel(channel).header(METHOD, method);
+        return (copy.headers().containsKey(FAILURE) ? other.header(FAILURE, "") : other).build();
     }
 
     private static void write(
@@ -147,6 +151,7 @@ final class ParkedCopy {
      */
     static Envelope restore(OutboxMessage copy, boolean followsSkip) {
         Map<String, String> stored = new HashMap<>(copy.headers());
+        stored.remove(FAILURE);
         if (followsSkip) {
             stored.remove(ATTRIBUTE + "previoussequence");
         }

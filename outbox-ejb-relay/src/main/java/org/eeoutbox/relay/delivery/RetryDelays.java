@@ -2,12 +2,13 @@ package org.eeoutbox.relay.delivery;
 
 import java.util.function.DoubleSupplier;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.engine.Backoff;
-import org.eeoutbox.relay.engine.RelayConfig;
 
 /**
  * The nanoseconds until a received event is retried. Attempts that end in a skip or a nack take as long as the relay's.
- * Retries without an end pause for at most 30 seconds, since later events wait for them. Immutable.
+ * Retries without an end pause for at most 30 seconds, since later events wait for them, unless the channel or the consumer
+ * has delays of its own. Immutable.
  */
 final class RetryDelays {
 
@@ -16,11 +17,11 @@ final class RetryDelays {
     private final Backoff attempts;
     private final Backoff endless;
 
-    RetryDelays(RelayConfig.Retry retry, OnFailure onFailure, DoubleSupplier random) {
-        long shortest = retry.minDelay().toNanos();
-        long longest = retry.maxDelay().toNanos();
+    RetryDelays(RetryPolicy policy, OnFailure onFailure, DoubleSupplier random) {
+        long shortest = policy.attempts().minDelay().toNanos();
+        long longest = policy.attempts().maxDelay().toNanos();
         this.endless = new Backoff(shortest, Math.min(longest, ENDLESS_NANOS), random);
-        this.attempts = onFailure == OnFailure.SKIP || onFailure == OnFailure.NACK
+        this.attempts = policy.ownDelays() || onFailure == OnFailure.SKIP || onFailure == OnFailure.NACK
                 ? new Backoff(shortest, longest, random)
                 : endless;
     }

@@ -19,7 +19,7 @@ final class Stalls {
     /** From here on, the metrics also count a slow call as failing. */
     private static final Duration HANGING = Duration.ofMinutes(1);
 
-    private record Retry(String eventId, String error, int failures, long since) {}
+    private record Retry(String eventId, String error, int failures, long since, boolean requested) {}
 
     private final ConsumerSettings settings;
     private final LongSupplier clock;
@@ -33,11 +33,37 @@ final class Stalls {
 
     /** A message has failed, and is retried in place. */
     void retrying(Object message, String eventId, Throwable cause) {
-        String error = FailureText.classes(cause);
+        add(message, new Retry(eventId, FailureText.classes(cause), 1, clock.getAsLong(), false));
+    }
+
+    /** The same, or its consumer has asked for a wait. */
+    void retrying(Object message, String eventId, Setback setback) {
+        if (setback.kind() == Setback.Kind.WAIT) {
+            String request = setback.consumer() + " has asked for a wait of " + setback.delay();
+            add(message, new Retry(eventId, request, 0, clock.getAsLong(), true));
+        } else {
+            retrying(message, eventId, setback.cause());
+        }
+    }
+
+    private void add(Object message, Retry latest) {
         retries.merge(
                 message,
-                new Retry(eventId, error, 1, clock.getAsLong()),
-                (earlier, first) -> new Retry(eventId, error, earlier.failures() + 1, earlier.since()));
+                latest,
+                (earlier, next) -> new Retry(
+                        next.eventId(),
+                        next.error(),
+                        earlier.failures() + next.failures(),
+                        earlier.since(),
+                        next.requested()));
+    }
+
+    /** The time since the oldest message that is retried has first failed; empty if there is none on that channel. */
+    Optional<Duration> retryAge(String channel) {
+        return retries.values().stream()
+                .filter(retry -> channel.equals(settings.channel()))
+                .map(retry -> age(retry.since()))
+                .max(Comparator.naturalOrder());
     }
 
     /** A message no longer waits on this node. */
@@ -75,8 +101,11 @@ final class Stalls {
 
     private String describe(Retry oldest) {
         int others = retries.size() - 1;
-        return "An event has failed " + (oldest.failures() == 1 ? "once" : oldest.failures() + " times") + " ("
-                + oldest.error() + "), and later events wait while it is retried."
+        String failures = oldest.failures() == 1 ? "once" : oldest.failures() + " times";
+        return (oldest.requested()
+                        ? "The consumer " + oldest.error() + ", and later events wait too."
+                        : "An event has failed " + failures + " (" + oldest.error()
+                                + "), and later events wait while it is retried.")
                 + (others > 0 ? " Other failing events: " + others + "." : "")
                 + (settings.onFailure() == ConsumerSettings.OnFailure.RETRY
                         ? " Fix the cause, or set '" + settings.key("on-failure") + "=quarantine'."

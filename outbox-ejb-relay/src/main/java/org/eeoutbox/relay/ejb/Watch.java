@@ -189,6 +189,9 @@ class Watch implements RelayStatus {
             calls = new ConsumerMetrics(
                     meter, delivery.consumers(), delivery::slowCalls, System::nanoTime, InstantSource.system());
             delivery.observe(calls);
+            for (String channel : delivery.consumers().keySet()) {
+                meter.gauge(Metric.RETRY_AGE, () -> delivery.retryAge(channel).toMillis() / 1e3, channel);
+            }
             Set<String> withoutInbox = new TreeSet<>();
             delivery.consumers().values().forEach(withoutInbox::addAll);
             beans.select(InboxCounts.class).forEach(inbox -> withoutInbox.removeAll(inbox.consumers()));

@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.FailureClassifier;
@@ -15,6 +17,9 @@ final class Failures {
 
     /** The kind of "error" of events that wait for a larger share of aggregates: nothing went wrong with them. */
     static final String NOT_ROLLED_OUT = "not-rolled-out";
+
+    /** Listeners would take such a postponement, which counts no attempt, for an unavailable destination. */
+    private static final Set<String> NO_ERRORS = Set.of(NOT_ROLLED_OUT, Failed.UNKNOWN_TYPE, Failed.RETRY_AFTER);
 
     private static final Duration LOOK_AGAIN_FOR_NEWER = Duration.ofMinutes(1);
 
@@ -52,12 +57,22 @@ final class Failures {
 
     /** A failed attempt of an event, through its own fault. */
     Failed attempt(Claimed claimed, Throwable cause, boolean hopeless) {
+        return attempt(claimed, cause, new RetryTerms(List.of(config.retry()), hopeless, Duration.ZERO));
+    }
+
+    /** A failure of receivers that have retry settings of their own. */
+    Failed attempt(Claimed claimed, Throwable cause, RetryTerms terms) {
+        String error = FailureText.withRootCause(cause);
+        if (terms.isOnlyAWait()) {
+            return new Failed(claimed, false, Failed.RETRY_AFTER, error, Optional.of(terms.notBefore()), true);
+        }
         int attempts = claimed.attempts() + 1;
-        Optional<Duration> retryAfter = hopeless || attempts >= config.retry().maxAttempts()
-                ? Optional.empty()
-                : Optional.of(Duration.ofNanos(backoff.after(attempts)));
-        return new Failed(
-                claimed, true, kind(cause), FailureText.withRootCause(cause), retryAfter, holds(claimed.event()));
+        boolean last = terms.permanent() || terms.attempts().stream().anyMatch(each -> attempts >= each.maxAttempts());
+        long nanos = terms.attempts().stream()
+                .mapToLong(each -> backoff.with(each).after(attempts))
+                .reduce(terms.notBefore().toNanos(), Math::max);
+        Optional<Duration> retryAfter = last ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
+        return new Failed(claimed, true, kind(cause), error, retryAfter, holds(claimed.event()));
     }
 
     /** An event that has failed so often through no fault of its own, but in the way of others. */
@@ -68,7 +83,7 @@ final class Failures {
 
     /** Reports a failure that has been settled. */
     static void report(Failed failed, Listeners listeners) {
-        if (!failed.kind().equals(NOT_ROLLED_OUT) && !failed.kind().equals(Failed.UNKNOWN_TYPE)) {
+        if (!NO_ERRORS.contains(failed.kind())) {
             OutboxEvent event = failed.claimed().event();
             int attempts = failed.claimed().attempts() + (failed.counts() ? 1 : 0);
             failed.retryAfter()

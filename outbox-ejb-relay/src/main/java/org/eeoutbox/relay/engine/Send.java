@@ -46,6 +46,7 @@ final class Send implements BiConsumer<Void, Throwable> {
     private volatile int answered;
     private Throwable failure;
     private String failedIn;
+    private RetryTerms terms;
     private long answeredAt;
 
     Send(Claimed claimed, Batch batch, Mailbox mailbox, LongSupplier clock) {
@@ -75,7 +76,8 @@ final class Send implements BiConsumer<Void, Throwable> {
     public void accept(Void nothing, Throwable cause) {
         if (ANSWERED.compareAndSet(this, 0, 1)) {
             failure = cause instanceof CompletionException && cause.getCause() != null ? cause.getCause() : cause;
-            if (failure instanceof AttributedFailure) {
+            if (failure instanceof AttributedFailure nack) {
+                terms = nack.terms();
                 failedIn = failure.getMessage();
                 failure = failure.getCause();
             }
@@ -87,6 +89,11 @@ final class Send implements BiConsumer<Void, Throwable> {
     /** Why the event was refused; {@code null} if it was confirmed. To be read after it came by mail. */
     Throwable failure() {
         return failure;
+    }
+
+    /** How the receivers want the event retried; {@code null} if the nack does not say. */
+    RetryTerms terms() {
+        return terms;
     }
 
     /** Names the receiver in the error, if the nack has. */

@@ -287,13 +287,24 @@ final class Sender {
             abort(send);
             return;
         }
-        relay.listeners().failed(send.event, cause);
         Failures failures = relay.failures();
+        RetryTerms terms = send.terms();
+        if (terms != null && terms.isOnlyAWait()) {
+            // Nothing is wrong with the event or with the channel, so there is nothing to classify.
+            relay.listeners().aborted(send.event);
+            send.batch.fail(send, send.attributed(failures.attempt(send.claimed, cause, terms)));
+            return;
+        }
+        relay.listeners().failed(send.event, cause);
         Trouble trouble = failures.sort(send.event, cause);
         switch (trouble) {
             case EVENT, PERMANENT ->
                 send.batch.fail(
-                        send, send.attributed(failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT)));
+                        send,
+                        send.attributed(
+                                terms != null && trouble == Trouble.EVENT
+                                        ? failures.attempt(send.claimed, cause, terms)
+                                        : failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT)));
             case DESTINATION ->
                 send.batch.fail(
                         send,

@@ -151,7 +151,7 @@ public final class Vitals {
             }
             Optional<String> trouble = trouble(channel, standing);
             up &= trouble.isEmpty();
-            data.put(channel, trouble.orElse("works"));
+            data.put(channel, trouble.or(() -> standing.flatMap(this::longWait)).orElse("works"));
         }
         return new Verdict(up || settings.report(), data);
     }
@@ -167,9 +167,20 @@ public final class Vitals {
         return standing.flatMap(this::tooOld);
     }
 
+    /** Never makes the check DOWN, or one remote service's answer could take every node out of the load balancer. */
+    private Optional<String> longWait(Standing standing) {
+        return standing.retryAfterAge()
+                .filter(this::exceedsMaxAge)
+                .map(age -> "an event has waited " + age.toSeconds() + " s at its consumer's request");
+    }
+
+    private boolean exceedsMaxAge(Duration age) {
+        return !settings.maxAge().isZero() && age.compareTo(settings.maxAge()) > 0;
+    }
+
     private Optional<String> tooOld(Standing standing) {
         return standing.oldestAge()
-                .filter(age -> !settings.maxAge().isZero() && age.compareTo(settings.maxAge()) > 0)
+                .filter(this::exceedsMaxAge)
                 .map(age -> "oldest event has waited " + age.toSeconds() + " s");
     }
 }

@@ -95,7 +95,8 @@ public final class BacklogView {
                         now.waiting(),
                         now.blocked(),
                         now.quarantined(),
-                        now.paused()));
+                        now.paused(),
+                        now.retryAfterAge()));
     }
 
     /** Whether {@link #look} would read the tables now. Not to be called while it does. */
@@ -148,7 +149,8 @@ public final class BacklogView {
     }
 
     private static double age(Standing standing) {
-        return standing.oldestAge().orElse(Duration.ZERO).toMillis() / 1e3;
+        long ready = standing.oldestAge().orElse(Duration.ZERO).toMillis();
+        return Math.max(ready, standing.retryAfterAge().orElse(Duration.ZERO).toMillis()) / 1e3;
     }
 
     private DoubleSupplier value(String channel, ToDoubleFunction<Standing> what) {

@@ -81,6 +81,12 @@ public enum Metric {
             "channel",
             "topic",
             "partition"),
+    /** Since a broker's message first failed, or its consumer asked for a wait. */
+    RETRY_AGE(
+            Kind.GAUGE_OF_SECONDS,
+            "outbox.consumer.retry.age",
+            "How long the oldest unacked message has been failing or waiting for a retry on this node",
+            "channel"),
     /** Calls that are still running. */
     SLOW_CALLS(
             Kind.GAUGE,

@@ -62,6 +62,16 @@ class VitalsTest {
     }
 
     @Test
+    void aLongWaitAtAConsumersRequestIsReportedButKeepsTheNodeReady() {
+        standing = new Standing(0, Optional.empty(), 1, 1, 0, false, Optional.of(Duration.ofHours(1)));
+
+        Verdict verdict = vitals(false).channels();
+
+        assertThat(verdict.up()).isTrue();
+        assertThat(verdict.data()).containsEntry("orders", "an event has waited 3600 s at its consumer's request");
+    }
+
+    @Test
     void theRelayLivesAsLongAsItsHeartbeatComes() {
         Vitals vitals = vitals(false);
         vitals.beat(() -> {});

@@ -49,7 +49,10 @@ public class TransactionWatch implements Serializable {
                     && stage.toCompletableFuture().isCompletedExceptionally();
             return result;
         } catch (Error e) {
-            failed = true; // Payara would commit. An exception is left to the method's own rollback rules.
+            failed = true; // Payara would commit.
+            throw e;
+        } catch (Exception e) {
+            failed = outcome.rollsBack(e); // Any other is left to the method's own rollback rules.
             throw e;
         } finally {
             if (failed || outcome.failure().isPresent()) {

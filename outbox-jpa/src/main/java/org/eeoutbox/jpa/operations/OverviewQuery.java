@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.RequestedWaits;
 import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.ChannelStatus;
@@ -82,14 +84,23 @@ record OverviewQuery(Sql sql, Instant now) {
 
     private static Instant readySince(EventInfo event) {
         return event.waiting()
+                .filter(waiting -> !isRequested(waiting))
                 .flatMap(EventInfo.Waiting::until)
                 .filter(event.occurredAt()::isBefore)
                 .orElse(event.occurredAt());
     }
 
+    /** A consumer can ask for any number of waits, so they count towards the event's age. */
+    private static boolean isRequested(EventInfo.Waiting waiting) {
+        return waiting.reason().equals(Failed.RETRY_AFTER);
+    }
+
     private static Optional<String> lateness(EventInfo oldest, Duration lag) {
         if (lag.compareTo(MAX_LAG) <= 0) {
             return Optional.empty();
+        }
+        if (oldest.waiting().filter(OverviewQuery::isRequested).isPresent()) {
+            return Optional.of("An event that waits at its consumer's request is " + lag.toSeconds() + " s old.");
         }
         return Optional.of(
                 oldest.waiting().isPresent()
@@ -118,6 +129,7 @@ record OverviewQuery(Sql sql, Instant now) {
         }
         Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
         String notes = note("Events in slow calls", kinds.get(Failed.RUNNING))
+                + note("Events waiting at their consumer's request", kinds.get(Failed.RETRY_AFTER))
                 + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE));
         return quarantined.value() + blocked.value() > 0 || kinds.containsKey(Failed.UNKNOWN_TYPE)
                 ? new Verdict(
@@ -170,6 +182,7 @@ record OverviewQuery(Sql sql, Instant now) {
                 shard.isPresent();
                 shard = waitingShardAfter(channel, shard.get())) {
             firstDue(channel, shard.get()).ifPresent(heads::add);
+            oldestRequestedWait(channel, shard.get()).ifPresent(heads::add);
         }
         return heads.stream().min(Comparator.comparing(OverviewQuery::readySince));
     }
@@ -192,6 +205,20 @@ record OverviewQuery(Sql sql, Instant now) {
                 channel,
                 shard,
                 now);
+    }
+
+    private Optional<EventInfo> oldestRequestedWait(String channel, int shard) throws SQLException {
+        Optional<UUID> id = sql.first(
+                row -> sql.syntax().uuid(row, 1),
+                "SELECT id" + RequestedWaits.in(sql.syntax(), shard) + " ORDER BY occurred_at"
+                        + sql.syntax().limit(1),
+                channel);
+        return id.isEmpty()
+                ? Optional.empty()
+                : sql.first(
+                        row -> Place.WAITING.row(sql, row).info(),
+                        Place.WAITING.selectList(sql.syntax()) + " WHERE e.id = ?",
+                        id.get());
     }
 
     private Optional<Row> headAfter(String channel, int shard) throws SQLException {

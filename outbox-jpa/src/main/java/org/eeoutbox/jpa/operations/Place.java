@@ -89,11 +89,12 @@ enum Place {
         return new Row(info, row.getInt(10), row.getLong(11));
     }
 
-    /** An event of an unknown type is stored as a retry, which relays of earlier releases understand. */
+    /** An unknown type and a consumer's request are stored as a retry, which relays of earlier releases understand. */
     private static String reason(ResultSet row) throws SQLException {
         String reason = row.getString(16);
-        return reason.equals(Waiting.RETRY) && Failed.UNKNOWN_TYPE.equals(row.getString(14))
-                ? Failed.UNKNOWN_TYPE
+        String kind = row.getString(14);
+        return reason.equals(Waiting.RETRY) && (Failed.UNKNOWN_TYPE.equals(kind) || Failed.RETRY_AFTER.equals(kind))
+                ? kind
                 : reason;
     }
 

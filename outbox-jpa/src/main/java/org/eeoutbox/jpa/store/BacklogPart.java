@@ -21,7 +21,7 @@ record BacklogPart(Kind kind, String channel, int shard) {
         /** A shard of outbox_event: the events counted, their first and last position, and the shard's last position. */
         PENDING(3),
         /** A shard of outbox_waiting: the events that are due, those that are due later, and those without a time. */
-        WAITING(4),
+        WAITING(5),
         /** A whole channel: its blocked aggregates, and its quarantined events. */
         FAILED(2);
 
@@ -33,7 +33,10 @@ record BacklogPart(Kind kind, String channel, int shard) {
         }
     }
 
-    /** One row per part: its index in the list, four numbers, since when its first event is ready, and the current time. */
+    /**
+     * One row per part: its index in the list, four numbers, since when its first event is ready, the current time, and for
+     * waiting events the time of the oldest among the {@link RequestedWaits}.
+     */
     static String query(Syntax syntax, List<BacklogPart> parts) {
         return IntStream.range(0, parts.size())
                 .mapToObj(index -> parts.get(index).query(syntax, index))
@@ -52,7 +55,7 @@ record BacklogPart(Kind kind, String channel, int shard) {
         String of = " FROM outbox_event WHERE channel = ? AND shard = " + shard;
         String first = of + " ORDER BY position";
         return "SELECT " + index + ", COUNT(*), MIN(position), MAX(position), (SELECT MAX(position)" + of
-                + "), (SELECT occurred_at" + first + syntax.limit(1) + "), CURRENT_TIMESTAMP FROM (SELECT position"
+                + "), (SELECT occurred_at" + first + syntax.limit(1) + "), CURRENT_TIMESTAMP, CURRENT_TIMESTAMP FROM (SELECT position"
                 + first + syntax.limit(COUNTED_OF_SHARD) + ") f";
     }
 
@@ -62,7 +65,8 @@ record BacklogPart(Kind kind, String channel, int shard) {
         String readySince = "SELECT GREATEST(available_at, occurred_at)" + byTime(due) + syntax.limit(1);
         return "SELECT " + index + ", COUNT(*), (SELECT COUNT(*) FROM " + waiting(syntax, "> CURRENT_TIMESTAMP")
                 + "), (SELECT COUNT(*) FROM " + waiting(syntax, "IS NULL") + "), 0, (" + readySince
-                + "), CURRENT_TIMESTAMP FROM " + waiting(syntax, due);
+                + "), CURRENT_TIMESTAMP, (SELECT MIN(occurred_at)" + RequestedWaits.in(syntax, shard) + ") FROM "
+                + waiting(syntax, due);
     }
 
     private String waiting(Syntax syntax, String time) {
@@ -79,6 +83,6 @@ record BacklogPart(Kind kind, String channel, int shard) {
                 + " ORDER BY shard" + syntax.limit(MOST) + ") n WHERE " + syntax.asCondition("held") + "),"
                 + " (SELECT COUNT(*) FROM (SELECT position FROM outbox_quarantine WHERE channel = ?"
                 + " ORDER BY aggregatetype, aggregateid, position" + syntax.limit(MOST) + ") n),"
-                + " 0, 0, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP");
+                + " 0, 0, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP");
     }
 }

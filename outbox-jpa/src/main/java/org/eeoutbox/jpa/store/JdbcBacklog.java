@@ -179,6 +179,7 @@ public final class JdbcBacklog implements Backlog {
         private long quarantined;
         private boolean paused;
         private @Nullable Duration age;
+        private @Nullable Duration retryAfterAge;
 
         void add(Kind kind, Syntax syntax, ResultSet row) throws SQLException {
             switch (kind) {
@@ -186,18 +187,24 @@ public final class JdbcBacklog implements Backlog {
                 case WAITING -> {
                     pending += row.getLong(2);
                     waiting += row.getLong(3) + row.getLong(4);
+                    retryAfterAge = older(retryAfterAge, syntax.instant(row, 8), syntax, row);
                 }
                 case FAILED -> {
                     blocked = row.getLong(2);
                     quarantined = row.getLong(3);
                 }
             }
-            Instant readySince = kind == Kind.FAILED ? null : syntax.instant(row, 6);
-            if (readySince != null) {
-                Duration ready = Duration.between(readySince, requireNonNull(syntax.instant(row, 7)));
-                // Nodes' clocks differ from the database's: a negative age is none.
-                age = Collections.max(List.of(ready, age == null ? Duration.ZERO : age));
+            age = older(age, kind == Kind.FAILED ? null : syntax.instant(row, 6), syntax, row);
+        }
+
+        private static @Nullable Duration older(
+                @Nullable Duration known, @Nullable Instant since, Syntax syntax, ResultSet row) throws SQLException {
+            if (since == null) {
+                return known;
             }
+            Duration found = Duration.between(since, requireNonNull(syntax.instant(row, 7)));
+            // Nodes' clocks differ from the database's: a negative age is none.
+            return Collections.max(List.of(found, known == null ? Duration.ZERO : known));
         }
 
         private static long pending(long counted, long from, long to, long last) {
@@ -209,7 +216,7 @@ public final class JdbcBacklog implements Backlog {
 
         Standing standing() {
             return new Standing(
-                    pending, Optional.ofNullable(age), Math.min(waiting, MOST), blocked, quarantined, paused);
+                    pending, Optional.ofNullable(age), Math.min(waiting, MOST), blocked, quarantined, paused, Optional.ofNullable(retryAfterAge));
         }
     }
 }

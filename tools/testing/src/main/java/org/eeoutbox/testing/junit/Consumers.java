@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -71,16 +72,22 @@ final class Consumers {
         receive(channel, event);
     }
 
-    /** Takes a local event or a parked copy. Returns the failure, after which the retry is up to the relay. */
+    /** Takes a local event or a parked copy. Returns the nack, after which the retry is up to the relay. */
     Optional<Throwable> fromRelay(OutboxEvent event, String source) {
-        Optional<Throwable> failure =
-                attempt(event.channel(), event.message().type(), () -> delivery.claimed(event, source));
+        AtomicReference<Throwable> forRelay = new AtomicReference<>();
+        Optional<Throwable> failure = attempt(
+                event.channel(),
+                event.message().type(),
+                () -> delivery.claimed(event, source).map(nack -> {
+                    forRelay.set(nack.forRelay());
+                    return nack.cause();
+                }));
         if (failure.isEmpty() && channels().contains(event.channel())) {
             Envelope sent = Envelope.of(event, source);
             Envelope relayed = new Envelope(new RelayedEvent(sent.metadata()), sent.payload());
             delivered.put(sent.metadata().id(), new Delivered(event.channel(), relayed));
         }
-        return failure;
+        return Optional.ofNullable(forRelay.get()).or(() -> failure);
     }
 
     void redeliver() {

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.engine.AttributedFailure;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
@@ -100,7 +101,10 @@ final class RelayRun implements RelayListener {
             if (nack.isEmpty()) {
                 return CompletableFuture.completedStage(null);
             }
-            Trouble trouble = classifier.classify(event, RedactedException.original(nack.get()));
+            Throwable cause = nack.filter(AttributedFailure.class::isInstance)
+                    .map(Throwable::getCause)
+                    .orElse(nack.get());
+            Trouble trouble = classifier.classify(event, RedactedException.original(cause));
             if (trouble != Trouble.EVENT && trouble != Trouble.PERMANENT) {
                 outage = nack.get();
                 progress.release();

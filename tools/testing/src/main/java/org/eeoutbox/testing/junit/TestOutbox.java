@@ -153,7 +153,7 @@ public final class TestOutbox {
 
     /**
      * Publishes all that is due, including up to 1,000 events that consumers fire meanwhile. An event whose local
-     * consumer fails gets one attempt per call, without the back-off.
+     * consumer fails gets one attempt per call, without the back-off or a wait that the consumer has asked for.
      *
      * @throws ConsumerFailedException if a consumer has thrown, once the other events are published
      */

@@ -1,0 +1,74 @@
+package org.eeoutbox.relay.consumer;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.relay.engine.RelayConfig;
+
+/**
+ * How one consumer's failures are retried. Immutable.
+ *
+ * @param ownDelays whether a delay is set for the consumer or its channel, rather than for the whole application
+ * @param rules the exceptions that are no ordinary failed attempts; of two rules for one class, the first counts
+ */
+public record RetryPolicy(RelayConfig.Retry attempts, boolean ownDelays, List<Rule> rules) {
+
+    /** The limit of a wait, so that a wrong {@code Retry-After} cannot shelve an event for years. */
+    static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
+    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
+
+    /**
+     * What an exception of one class means.
+     *
+     * @param retryAfter empty for a permanent failure
+     */
+    public record Rule(Class<?> type, Optional<Duration> retryAfter) {}
+
+    /** Takes only the API's two exceptions for more than a failed attempt. */
+    public static RetryPolicy of(RelayConfig.Retry attempts) {
+        return new RetryPolicy(attempts, false, List.of());
+    }
+
+    /**
+     * Finds the rule for a failure or one of its causes. The API's exceptions come first. Among the configured classes a
+     * subclass wins over its superclass, so that a rule for a broad class does not match a container's wrapper instead.
+     * Otherwise the outermost exception decides.
+     */
+    public Optional<Rule> ruleFor(Throwable failure) {
+        List<Throwable> causes =
+                Causes.of(failure).map(RedactedException::original).toList();
+        return causes.stream()
+                .flatMap(cause -> declaredBy(cause).stream())
+                .findFirst()
+                .or(() -> causes.stream()
+                        .flatMap(cause ->
+                                rules.stream().filter(rule -> rule.type().isInstance(cause)))
+                        .reduce((best, other) -> isNarrower(other, best) ? other : best));
+    }
+
+    boolean hasRuleFor(Throwable failure) {
+        return ruleFor(failure).isPresent();
+    }
+
+    private Optional<Rule> declaredBy(Throwable cause) {
+        if (cause instanceof RetryAfterException wait) {
+            // Without a floor, a service that keeps answering "0" would be called in a tight loop.
+            Duration floor = Collections.min(List.of(SHORTEST_WAIT, attempts.minDelay()));
+            Duration delay = Collections.max(List.of(floor, Collections.min(List.of(wait.delay(), LONGEST_WAIT))));
+            return Optional.of(new Rule(cause.getClass(), Optional.of(delay)));
+        }
+        return cause instanceof PermanentFailureException
+                ? Optional.of(new Rule(cause.getClass(), Optional.empty()))
+                : Optional.empty();
+    }
+
+    private static boolean isNarrower(Rule rule, Rule other) {
+        return !rule.type().equals(other.type()) && other.type().isAssignableFrom(rule.type());
+    }
+}

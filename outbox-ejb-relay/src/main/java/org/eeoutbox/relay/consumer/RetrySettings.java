@@ -1,0 +1,195 @@
+package org.eeoutbox.relay.consumer;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.internal.config.Spelling;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
+import org.eeoutbox.relay.engine.RelayConfig;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.KnownKeys;
+
+/** Reads and checks the retry keys of the application, of a channel and of its consumers. Each falls back to the one before. */
+public final class RetrySettings {
+
+    private static final String MAX = "attempts.max";
+    private static final String MIN_DELAY = "attempts.min-delay";
+    private static final String MAX_DELAY = "attempts.max-delay";
+    private static final String PERMANENT = "permanent-failures";
+    private static final String RETRY_AFTER = "retry-after";
+
+    /** What follows {@code <channel>} or {@code <channel>@<consumer>} in a key. */
+    static final List<String> ATTRIBUTES = List.of(MAX, MIN_DELAY, MAX_DELAY, PERMANENT, RETRY_AFTER);
+
+    private static final Duration SHORTEST = Duration.ofMillis(1);
+    private static final RelayConfig.Retry DEFAULTS =
+            new RelayConfig.Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5));
+
+    private final Config config;
+    private final ConfigReader reader;
+    private final ConsumerFacts facts;
+
+    RetrySettings(Config config, ConsumerFacts facts) {
+        this.config = config;
+        this.reader = new ConfigReader(config);
+        this.facts = facts;
+    }
+
+    /** Reads {@code outbox.attempts.*}. */
+    public static RelayConfig.Retry ofApplication(ConfigReader reader) {
+        return attempts(reader, "outbox.", DEFAULTS);
+    }
+
+    private static RelayConfig.Retry attempts(ConfigReader reader, String prefix, RelayConfig.Retry fallback) {
+        Duration minDelay =
+                reader.duration(prefix + MIN_DELAY, fallback.minDelay(), SHORTEST, RetryPolicy.LONGEST_WAIT);
+        Duration preset = Collections.max(List.of(minDelay, fallback.maxDelay()));
+        return new RelayConfig.Retry(
+                reader.number(prefix + MAX, fallback.maxAttempts(), 1, 1000),
+                minDelay,
+                reader.duration(prefix + MAX_DELAY, preset, minDelay, RetryPolicy.LONGEST_WAIT));
+    }
+
+    /** What stands for the channel in the keys of one of its consumers. */
+    static String scope(String channel, String consumer) {
+        return channel + Parking.SEPARATOR + consumer;
+    }
+
+    RetryPolicies read(String channel) {
+        List<ConsumerMethod> methods = facts.methodsOf(channel);
+        Set<String> names =
+                methods.stream().map(ConsumerMethod::consumerName).collect(Collectors.toCollection(TreeSet::new));
+        requireKnownConsumers(channel, names);
+        // In an EAR, a module may see classes that the outbox's own class loader does not.
+        List<ClassLoader> loaders = Stream.concat(
+                        methods.stream().map(each -> each.beanClass().getClassLoader()),
+                        Stream.of(ApplicationLoader.of(RetrySettings.class)))
+                .toList();
+        RetryPolicy shared = policy(channel, RetryPolicy.of(ofApplication(reader)), loaders);
+        Map<String, RetryPolicy> consumers = new TreeMap<>();
+        names.forEach(name -> consumers.put(name, policy(scope(channel, name), shared, loaders)));
+        return new RetryPolicies(shared, Map.copyOf(consumers));
+    }
+
+    private RetryPolicy policy(String scope, RetryPolicy fallback, List<ClassLoader> loaders) {
+        String prefix = ConsumerSettings.key(scope, "");
+        List<Rule> rules = new ArrayList<>();
+        for (String name : entries(prefix + PERMANENT)) {
+            rules.add(new Rule(exception(prefix + PERMANENT, name, loaders), Optional.empty()));
+        }
+        for (String entry : entries(prefix + RETRY_AFTER)) {
+            rules.add(waitRule(prefix + RETRY_AFTER, entry, loaders));
+        }
+        Set<Class<?>> seen = new HashSet<>();
+        for (Rule rule : rules) {
+            if (!seen.add(rule.type())) {
+                throw new OutboxConfigurationException("'" + prefix + PERMANENT + "' and '" + prefix + RETRY_AFTER
+                        + "' name " + rule.type().getName() + " twice between them. Remove one of the entries.");
+            }
+        }
+        rules.addAll(fallback.rules());
+        boolean ownDelays = reader.text(prefix + MIN_DELAY).isPresent()
+                || reader.text(prefix + MAX_DELAY).isPresent();
+        return new RetryPolicy(
+                attempts(reader, prefix, fallback.attempts()), ownDelays || fallback.ownDelays(), List.copyOf(rules));
+    }
+
+    private List<String> entries(String key) {
+        return reader.text(key).stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
+    }
+
+    private Rule waitRule(String key, String entry, List<ClassLoader> loaders) {
+        int colon = entry.indexOf(':');
+        Duration delay = Optional.of(entry.substring(colon + 1).strip())
+                .filter(text -> colon > 0)
+                .flatMap(RetrySettings::duration)
+                .filter(time -> time.compareTo(SHORTEST) >= 0 && time.compareTo(RetryPolicy.LONGEST_WAIT) <= 0)
+                .orElseThrow(() -> invalid(
+                        key,
+                        "a list of exception classes, each with a colon and a duration from 1ms to 1d, such as"
+                                + " java.net.ConnectException:30s"));
+        return new Rule(exception(key, entry.substring(0, colon).strip(), loaders), Optional.of(delay));
+    }
+
+    private static Optional<Duration> duration(String text) {
+        try {
+            return Optional.of(Quantities.duration(text));
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Class<?> exception(String key, String name, List<ClassLoader> loaders) {
+        Class<?> type = loaders.stream()
+                .flatMap(loader -> load(name, loader).stream())
+                .findFirst()
+                .orElseThrow(() -> invalid(
+                        key,
+                        "a list of exception classes, but the application has no class '" + name
+                                + "'. Write the name with its package, and a '$' before that of a nested class"));
+        if (!Throwable.class.isAssignableFrom(type)) {
+            throw invalid(key, "a list of exception classes, but " + name + " does not extend Throwable");
+        }
+        return type;
+    }
+
+    private static Optional<Class<?>> load(String name, ClassLoader loader) {
+        try {
+            return Optional.of(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError e) {
+            return Optional.empty();
+        }
+    }
+
+    private OutboxConfigurationException invalid(String key, String rule) {
+        return ConfigReader.invalid(key, reader.text(key).orElseThrow(), rule);
+    }
+
+    /** An environment variable does not show where the channel's name ends, so {@link RouteChecks} only warns of those. */
+    private void requireKnownConsumers(String channel, Collection<String> names) {
+        for (String key : reader.keys()) {
+            for (String attribute : ATTRIBUTES) {
+                Optional<String> meant = consumerIn(key, channel + Parking.SEPARATOR, attribute)
+                        .filter(name -> !names.contains(name))
+                        .or(() -> consumerIn(key, channel + '.', attribute)
+                                .filter(names::contains)
+                                .filter(name -> !facts.channels().contains(channel + '.' + name)));
+                if (meant.isPresent() && !KnownKeys.isGuessed(config, key)) {
+                    String nearest = scope(channel, Spelling.nearest(meant.get(), names));
+                    throw new OutboxConfigurationException("'" + key + "' names no consumer of the channel '" + channel
+                            + "', which has " + names + ". A consumer is called by its @Idempotent name, or else by"
+                            + " the simple name of its class. Did you mean '"
+                            + ConsumerSettings.key(nearest, attribute) + "'?");
+                }
+            }
+        }
+    }
+
+    private static Optional<String> consumerIn(String key, String before, String attribute) {
+        String start = "outbox.consumer." + before;
+        int end = key.length() - attribute.length() - 1;
+        return key.startsWith(start) && key.endsWith('.' + attribute) && end >= start.length()
+                ? Optional.of(key.substring(start.length(), end))
+                : Optional.empty();
+    }
+}
