@@ -54,6 +54,8 @@ c_decl {
 #define CALL 2
 #define PARK 3
 #define ACK  4
+#define WAIT 5  /* in place, at the consumer's request */
+#define BATCH 6 /* its transaction is open */
 
 /* The mutants: in each, one rule is broken. */
 #define COPY_BY_EVENT_ID    1  /* a copy's id is the producer's source and id */
@@ -79,6 +81,15 @@ c_decl {
 #define COPY_WITHOUT_ROW    21 /* a local event is parked whether or not its row exists */
 #define CALL_WITHOUT_ROW    22 /* a local call begins whether or not its row exists */
 #define ERASE_COPIES_FIRST  23 /* an erasure deletes the copies before the originals */
+#define WAIT_FREES_LANE     24 /* the next event is called while one waits in place */
+#define WAIT_USES_ATTEMPT   25 /* on-failure applies to an event whose consumer has only asked for a wait */
+#define VERDICT_NOT_COPIED  26 /* a copy is called although its original has failed for good, or has asked for a wait */
+#define VERDICT_STICKS      27 /* every delivery of such a copy reports that, and not only the first */
+#define BATCH_ACKED_EARLY   28 /* a batch's events are acked as their calls return, before the commit */
+#define BATCH_KEEPS_KEYS    29 /* a batch that fails leaves its inbox keys */
+#define BATCH_COUNTS        30 /* on-failure applies to the first event of a batch that fails */
+#define BATCH_TWICE         31 /* a batch's keys are compared with the inbox, but not with each other */
+#define BATCH_NO_HOLD       32 /* a batch is formed although the aggregate has parked events */
 
 /* The settings of a run. */
 byte mutant;     /* 0: the design as it is */
@@ -97,6 +108,8 @@ byte other;      /* a local event that another deployment takes */
 
 /* Budgets of what may go wrong or comes from outside. */
 byte failures, handovers, operations, erasures, recreations;
+byte verdicts;   /* calls that fail permanently or ask for a wait */
+byte batchSize;  /* 0: no batches */
 
 /* The topic, or the rows of a local channel. */
 byte record[MOST];
@@ -113,6 +126,9 @@ typedef Node {
 	byte next;
 	bool former;   /* it has lost the partition, and goes on with what it had fetched */
 	bool late;     /* of a mutant: what the hold had found */
+	byte size;     /* how many records, from 'at' on, its batch has or its ack covers beyond the first */
+	byte singly;   /* a batch has failed, and the records before this one are delivered one at a time */
+	bool verdict;  /* the copy that it is about to park gets a RecordedFailure */
 	byte nacked;   /* a record, from 1, whose nack the connector has not completed */
 };
 Node node[2];
@@ -125,12 +141,15 @@ byte calling;        /* copies that the relay has sent */
 byte succeeded;      /* copies whose call has succeeded, not yet settled */
 byte strays;         /* calls of a relay that has lost its claim */
 byte lifted;         /* copies that are being delivered without their previoussequence */
+byte marked;         /* copies with a RecordedFailure that no delivery has reported yet */
+byte resting;        /* copies that have reported it, and wait for their time or for an operator */
 byte recorded;       /* outbox_audit: the events whose copies were skipped or discarded */
 bool afterSkip;      /* of a mutant */
 bool erasing;
 
 /* outbox_inbox_sequence, by stream. outbox_inbox is the set 'done'. */
 byte last[2] = NONE;
+byte keys;           /* of a mutant: keys in the inbox that have no effect */
 
 /* What has happened, for the properties. */
 byte arrived;
@@ -139,13 +158,15 @@ byte doneSince;      /* events that have taken effect since the last erasure */
 byte removed;        /* messages that an operator or a skip setting has removed, and dead letters */
 byte excused;        /* events that may come late or never */
 byte erased;
+byte faulty;         /* messages that have failed alone, other than by asking for a wait */
 byte gone;           /* local rows that an operator has discarded or erased */
 
 /* What must never be: one for each promise. */
 bool lost, twice, misordered, revived, stuck;
+bool early;          /* a copy is called before its time, or after a permanent failure without an operator */
 
 /* Of single steps. */
-hidden byte i, j, f, p, all, before, start, parked;
+hidden byte i, j, f, p, all, before, start, parked, b, known, member, good;
 
 #define ME node[n]
 #define MINE record[ME.at]
@@ -213,7 +234,7 @@ inline effect(m)
 inline process(m, isCopy)
 {
 	if
-	:: inbox && DONE(m) && !(isCopy && mutant == INBOX_SEES_COPY) -> printf("message %d is a duplicate\n", m)
+	:: inbox && (DONE(m) || (keys & BIT(IDENTITY(m)))) && !(isCopy && mutant == INBOX_SEES_COPY) -> printf("message %d is a duplicate\n", m)
 	:: else ->
 		effect(m);
 		if :: reject && !foreign -> last[STREAM(m)] = EVENT(m) :: else fi
@@ -279,6 +300,7 @@ inline takeOut(c)
 		if :: f != 0 && f != c -> queue[j] = f; j++ :: else fi
 	}
 	queued = j;
+	marked = marked & ~BIT(c); resting = resting & ~BIT(c);
 	place[c] = NO_COPY
 }
 
@@ -329,6 +351,7 @@ inline park(n)
 	if
 	:: parked -> printf("node %d finds message %d parked\n", n, MINE)
 	:: else ->
+		if :: ME.verdict -> marked = marked | BIT(ME.at + 1) :: else fi;
 		if
 		:: (mutant == PLACE_BEFORE_CALL -> ME.late : p) && mutant != LATE_QUEUED && mutant != LATE_HELD ->
 			printf("node %d parks message %d outside the queue\n", n, MINE);
@@ -343,7 +366,7 @@ inline park(n)
 
 inline idle(n)
 {
-	ME.phase = IDLE; ME.at = 0; ME.late = false
+	ME.phase = IDLE; ME.at = 0; ME.late = false; ME.size = 0; ME.verdict = false
 }
 
 inline receive(n, index)
@@ -354,8 +377,8 @@ inline receive(n, index)
 	if :: ME.at == arrivals -> arrivals++ :: else fi
 }
 
-/* The last attempt has failed. With on-failure=retry there is no last one. */
-inline failed(n)
+/* on-failure applies. With on-failure=retry that changes nothing. */
+inline giveUp(n)
 {
 	if
 	:: onFailure == QUARANTINE -> /* Hold.parkFailed */
@@ -364,7 +387,7 @@ inline failed(n)
 		if :: mutant == ACK_BEFORE_PARK && n == owner -> acked = ME.at + 1 :: else fi
 	:: onFailure == SKIP ->
 		printf("node %d drops message %d\n", n, MINE);
-		removed = removed | BIT(MINE);
+		removed = removed | (BIT(MINE) & faulty);
 		excused = excused | (ENFORCED -> UP_TO(MINE) : BIT(EVENT(MINE)));
 		if
 		:: ENFORCED && mutant != DROP_NOT_TOLD && (last[STREAM(MINE)] == NONE || last[STREAM(MINE)] < EVENT(MINE)) ->
@@ -377,6 +400,55 @@ inline failed(n)
 		idle(n)
 	:: else
 	fi
+}
+
+/* The last attempt has failed, or the failure is permanent. Only that entitles a skip to remove the event. */
+inline failed(n)
+{
+	if :: onFailure == SKIP -> faulty = faulty | BIT(MINE) :: else fi;
+	giveUp(n)
+}
+
+/* A batch: the records from ME.at on, in one transaction. The calls are not steps, since nobody sees them before the commit.
+   Sets good to whether the inbox accepts all of them, in this order. */
+#define MEMBER record[ME.at + b]
+inline checkBatch(n)
+{
+	good = true; known = done; p = last[0]; all = last[1];
+	for (b : 0 .. ME.size) {
+		member = MEMBER;
+		good = good && !REJECTED(member, NAMED(member));
+		if :: !DONE(member) && reject && !foreign -> last[STREAM(member)] = EVENT(member) :: else fi;
+		done = done | BIT(IDENTITY(member))
+	}
+	done = known; last[0] = p; last[1] = all
+}
+
+inline commitBatch(n)
+{
+	known = done;
+	for (b : 0 .. ME.size) {
+		member = MEMBER;
+		if
+		:: mutant == BATCH_TWICE && !(known & BIT(IDENTITY(member))) -> effect(member)
+		:: else -> process(member, false)
+		fi
+	}
+	ME.phase = ACK
+}
+
+/* No attempt is counted. The lane's other events go back to wait behind the first. */
+inline abortBatch(n)
+{
+	printf("node %d: the batch is rolled back\n", n);
+	if
+	:: mutant == BATCH_KEEPS_KEYS -> keys = keys | BIT(IDENTITY(MINE))
+	:: else
+	fi;
+	ME.singly = ME.at + ME.size + 1;
+	if :: !isLocal -> ME.next = ME.at + 1 :: else fi;
+	ME.size = 0; ME.phase = HOLD;
+	if :: mutant == BATCH_COUNTS -> giveUp(n) :: else fi
 }
 
 #define HAS_ROW (!isLocal || (rows & BIT(MINE)))
@@ -404,6 +476,26 @@ end:
 		:: else -> p = FIRST_ROW - 1; arrivals = (p > arrivals -> p : arrivals); receive(n, p)
 		fi }
 
+	/* The lane's next event joins the batch. The hold is asked once, for the first. */
+#define LAST (ME.at + ME.size)
+#define MAY_JOIN (batchSize > ME.size + 1 && ME.at >= ME.singly && LAST + 1 < MOST && \
+		((ME.phase == HOLD && HAS_ROW && (queued == 0 || mutant == BATCH_NO_HOLD)) || ME.phase == BATCH))
+#define JOIN ME.size++; ME.phase = BATCH; arrived = arrived | BIT(record[LAST]); \
+		printf("node %d adds message %d to its batch\n", n, record[LAST]); \
+		arrivals = (LAST == arrivals -> arrivals + 1 : arrivals); \
+		acked = (mutant == BATCH_ACKED_EARLY && n == owner -> LAST : acked)
+	:: d_step { MAY_JOIN && (READS || ME.former) && LAST + 1 < arrivals -> JOIN; ME.next++ }
+#define PRODUCE_NEXT(m) \
+	:: d_step { MAY_JOIN && READS && LAST + 1 == arrivals && \
+			(record[arrivals] == m || (record[arrivals] == ANY && (m <= events || (m == TWIN && twin != 0)))) -> \
+		record[arrivals] = m; JOIN; ME.next++ }
+	PRODUCE_NEXT(1) PRODUCE_NEXT(2) PRODUCE_NEXT(3) PRODUCE_NEXT(4) PRODUCE_NEXT(5)
+	:: d_step { MAY_JOIN && isLocal && n == owner && (rows & BIT(LAST + 2)) && LAST + 2 != other -> JOIN }
+
+	/* The batch commits, or it fails in the inbox, in a call, in the flush or in the commit. */
+	:: d_step { ME.phase == BATCH -> checkBatch(n); if :: good -> commitBatch(n) :: else -> abortBatch(n) fi }
+	:: d_step { ME.phase == BATCH && failures > 0 -> failures--; abortBatch(n) }
+
 	/* A local delivery ends without an ack or a nack if its row is no longer there. */
 	:: d_step { ME.phase == HOLD -> if :: HAS_ROW || mutant == CALL_WITHOUT_ROW -> hold(n) :: else -> idle(n) fi }
 	:: d_step { ME.phase == PARK -> if :: HAS_ROW || mutant == COPY_WITHOUT_ROW -> park(n) :: else -> idle(n) fi }
@@ -420,11 +512,25 @@ end:
 	:: d_step { ME.phase == CALL && failures > 0 && MAY_MISS(MINE) && onFailure != QUARANTINE ->
 		failures--; printf("node %d: message %d fails, and the inbox notes it\n", n, MINE); MISS(MINE); failed(n) }
 
+	/* Setback: a permanent failure, and a request to be called later. With parking, the copy records either. */
+	:: d_step { ME.phase == CALL && verdicts > 0 ->
+		verdicts--; printf("node %d: message %d fails permanently\n", n, MINE);
+		ME.verdict = (onFailure == QUARANTINE); failed(n) }
+	:: d_step { ME.phase == CALL && verdicts > 0 ->
+		verdicts--; printf("node %d: message %d has to wait\n", n, MINE);
+		ME.verdict = (onFailure == QUARANTINE);
+		if
+		:: onFailure == QUARANTINE || mutant == WAIT_USES_ATTEMPT -> giveUp(n)
+		:: else -> ME.phase = WAIT
+		fi }
+	:: d_step { ME.phase == WAIT -> ME.phase = HOLD }
+	:: d_step { ME.phase == WAIT && mutant == WAIT_FREES_LANE -> idle(n) }
+
 	/* AckWindow, or the relay's settlement. The broker ignores a former owner. */
 	:: d_step { ME.phase == ACK ->
 		if
-		:: isLocal -> rows = rows & ~BIT(MINE)
-		:: !isLocal && n == owner && !competing && ME.nacked == 0 && ME.at >= acked -> acked = ME.at + 1
+		:: isLocal -> for (b : 0 .. ME.size) { rows = rows & ~BIT(MEMBER) }
+		:: !isLocal && n == owner && !competing && ME.nacked == 0 && LAST >= acked -> acked = LAST + 1
 		:: else
 		fi;
 		idle(n) }
@@ -497,8 +603,17 @@ proctype Copy(byte c)
 {
 end:
 	do
-	:: d_step { DUE(c) && !((calling | succeeded) & BIT(c)) && WOULD_PASS(c) ->
+	/* RecordedFailure: the first delivery makes no call. Then the time passes, or an operator republishes the copy. */
+	:: d_step { DUE(c) && (marked & ~resting & BIT(c)) && mutant != VERDICT_NOT_COPIED ->
+		printf("the copy of message %d waits, or is quarantined\n", MESSAGE(c));
+		resting = resting | BIT(c);
+		if :: mutant != VERDICT_STICKS -> marked = marked & ~BIT(c) :: else fi }
+	:: d_step { (resting & ~marked & BIT(c)) -> resting = resting & ~BIT(c) }
+	:: d_step { DUE(c) && !((calling | succeeded | resting) & BIT(c)) && WOULD_PASS(c) &&
+			(!(marked & BIT(c)) || mutant == VERDICT_NOT_COPIED) ->
 		printf("the relay calls with the copy of message %d\n", MESSAGE(c));
+		early = (marked & BIT(c)) != 0;
+		assert(!early);
 		calling = calling | BIT(c);
 		if :: FOLLOWS_SKIP(c) -> lifted = lifted | BIT(c) :: else fi }
 	:: d_step { (calling & BIT(c)) ->
@@ -629,7 +744,7 @@ init
 			now.mutant = setting("MUTANT");
 			now.onFailure = setting("RETRY") ? 1 : setting("SKIP") ? 2 : setting("NACK") ? 3 : 0;
 			now.reject = setting("REJECT");
-			now.inbox = setting("INBOX") || now.reject;
+			now.inbox = setting("INBOX") || now.reject || setting("BATCH");
 			now.isLocal = setting("LOCAL");
 			now.competing = setting("COMPETING");
 			now.offsets = !now.isLocal && !now.competing && !setting("NO_OFFSETS");
@@ -640,6 +755,8 @@ init
 			now.split = setting("SPLIT");
 			now.other = setting("OTHER");
 			now.failures = setting("FAILURES");
+			now.verdicts = setting("VERDICTS");
+			now.batchSize = setting("BATCH");
 			now.handovers = setting("HANDOVERS");
 			now.operations = setting("OPERATIONS");
 			now.erasures = setting("ERASURES");

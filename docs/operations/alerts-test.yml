@@ -15,6 +15,7 @@ tests:
       - {series: 'outbox_channel_paused{channel="orders", instance="a"}', values: '0x120'}
       - {series: 'outbox_events_captured_total{channel="orders", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '0x120'}
+      - {series: 'outbox_consumer_retry_age_seconds{channel="orders"}', values: '30x120'}
       - {series: 'outbox_consumer_slow_calls{channel="orders", consumer="billing"}', values: '0x120'}
       - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+5x120'}
       - {series: 'outbox_consumer_lag_seconds_count{channel="orders", consumer="billing"}', values: '0+10x120'}
@@ -33,6 +34,7 @@ tests:
       - {eval_time: 110m, alertname: OutboxConsumerFails}
       - {eval_time: 110m, alertname: OutboxConsumerMissesEvents}
       - {eval_time: 110m, alertname: OutboxConsumerIsSlow}
+      - {eval_time: 110m, alertname: OutboxConsumerIsStalled}
       - {eval_time: 110m, alertname: OutboxConsumerLags}
   - name: nothing is well
     interval: 1m
@@ -49,6 +51,7 @@ tests:
       - {series: 'outbox_events_captured_total{channel="payments", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_log_retained_bytes{instance="a"}', values: '0+1000000000x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '1x120'}
+      - {series: 'outbox_consumer_retry_age_seconds{channel="orders"}', values: '0+60x120'}
       - {series: 'outbox_consumer_slow_calls{channel="orders", consumer="billing"}', values: '1x120'}
       - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+4000x120'}
       - {series: 'outbox_consumer_lag_seconds_count{channel="orders", consumer="billing"}', values: '0+10x120'}
@@ -70,6 +73,7 @@ tests:
           - {labels: '{alertname="OutboxConsumerFails"}', value: 1}
           - {labels: '{alertname="OutboxConsumerMissesEvents"}', value: 1}
           - {labels: '{alertname="OutboxConsumerIsSlow"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerIsStalled"}', value: 1}
           - {labels: '{alertname="OutboxConsumerLags"}', value: 1}
     alert_rule_test:
       - eval_time: 110m

@@ -93,6 +93,12 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} has had slow or hanging calls on {{ $labels.channel }} for five minutes."
           runbook_url: "docs/operations/runbook.md#slow-or-hanging-consumer"
+      - alert: OutboxConsumerIsStalled
+        expr: max by (channel) (outbox_consumer_retry_age_seconds) > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "A message of {{ $labels.channel }} has been failing or waiting for five minutes, and holds back later ones."
+          runbook_url: "docs/operations/runbook.md#a-consumer-keeps-asking-to-wait"
       - alert: OutboxConsumerLags
         expr: >
           sum by (channel, consumer) (rate(outbox_consumer_lag_seconds_sum[5m]))

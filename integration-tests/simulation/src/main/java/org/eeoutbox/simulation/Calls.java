@@ -1,17 +1,20 @@
 package org.eeoutbox.simulation;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Effect;
 import org.eeoutbox.simulation.oracle.Event;
 import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Step;
 
-/** What consumers do: they leave an effect, and as the seed decides they throw, hang, or ignore the interrupt. Thread-safe. */
+/** What consumers do: they leave an effect, and as the seed decides they throw, ask to wait, hang, or ignore the interrupt. Thread-safe. */
 final class Calls {
 
     /** Appended to a payload by an operator's repair, after which it no longer fails. */
@@ -26,6 +29,18 @@ final class Calls {
         IGNORES_INTERRUPT
     }
 
+    /** The settings call this one permanent. */
+    static final class Invalid extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** The settings ask for a wait of {@link #BUSY_WAIT} after this one. */
+    static final class Busy extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    static final Duration BUSY_WAIT = Duration.ofMillis(60);
+
     private final long seed;
     private final History history;
     private final Tables tables;
@@ -33,6 +48,8 @@ final class Calls {
     private final double failureRate;
     private final double hangRate;
     private final boolean ignoresInterrupts;
+    private final double permanentShare;
+    private final double waitShare;
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
     private final Set<Event> fixed = ConcurrentHashMap.newKeySet();
     private volatile boolean healthy;
@@ -46,6 +63,8 @@ final class Calls {
         failureRate = dice.of(0.0, 0.1, 0.3);
         hangRate = dice.of(0.0, 0.0, 0.1, 0.3);
         ignoresInterrupts = dice.chance(0.3);
+        permanentShare = dice.of(0.0, 0.2, 0.6);
+        waitShare = dice.of(0.0, 0.4, 1.0);
     }
 
     /** While they are healthy, calls that begin neither fail nor hang. */
@@ -84,7 +103,7 @@ final class Calls {
             }
             hang(hang, dice);
             if (fails) {
-                throw new IllegalStateException("The consumer fails.");
+                throw failure(dice, step);
             }
             if (!effectFirst) {
                 tables.insert(new Effect(consumer, event, history.tick()));
@@ -93,6 +112,21 @@ final class Calls {
         } finally {
             step.end(result);
         }
+    }
+
+    /** An ordinary failure, a permanent one or a wait; the latter two by the API or by the settings, and perhaps wrapped. */
+    private RuntimeException failure(Dice dice, Step call) {
+        RuntimeException failure = new IllegalStateException("The consumer fails.");
+        boolean configured = dice.chance(0.3);
+        if (dice.chance(permanentShare)) {
+            call.failsForGood();
+            failure = configured ? new Invalid() : new PermanentFailureException("The event is invalid.");
+        } else if (dice.chance(waitShare)) {
+            Duration wait = configured ? BUSY_WAIT : Duration.ofMillis(dice.of(0, 10, 150));
+            call.asksToWait(wait);
+            failure = configured ? new Busy() : new RetryAfterException("The service is busy.", wait);
+        }
+        return dice.chance(0.2) ? new IllegalStateException("A wrapper.", failure) : failure;
     }
 
     private static void hang(Hang hang, Dice dice) throws InterruptedException {

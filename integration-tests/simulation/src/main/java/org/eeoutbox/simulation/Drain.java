@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.eeoutbox.simulation.oracle.Oracle;
 import org.eeoutbox.simulation.oracle.Row;
+import org.eeoutbox.simulation.oracle.Step;
 import org.eeoutbox.simulation.oracle.Violation;
 
 /**
@@ -137,7 +138,9 @@ final class Drain {
         if (unknown && cluster.consumers().stream().noneMatch(consumer -> consumer.takes(row.event()))) {
             operator.discard(row);
         } else if (unknown || (row.errorKind().equals("running") && !cluster.isDelivering(row.id()))) {
+            Step hurry = world.history().step(Step.Kind.HURRY).of(row.event()).begin();
             world.tables().makeDue(row);
+            hurry.end(Step.Result.OK);
         }
     }
 }

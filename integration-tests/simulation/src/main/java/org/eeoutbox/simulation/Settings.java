@@ -35,6 +35,7 @@ record Settings(
     static final int SHARDS = 2;
 
     private static final String CONSUMER = "outbox.consumer." + CHANNEL + ".";
+    private static final String OF_BILLING = "outbox.consumer." + CHANNEL + "@billing.";
     private static final String INCOMING = "mp.messaging.incoming." + CHANNEL + ".";
 
     /** What all applications on the tables agree on. */
@@ -100,6 +101,8 @@ record Settings(
         keys.put(CONSUMER + "concurrency", dice.of("", "1", "2", "4"));
         keys.put(CONSUMER + "slow-after", dice.of("", "50ms"));
         keys.put(CONSUMER + "spare-threads", dice.of("", "", "0", "1"));
+        keys.put(CONSUMER + "attempts.max", dice.of("", "", "1", "3"));
+        keys.put(OF_BILLING + "attempts.max", dice.of("", "1", "4"));
         keys.values().removeIf(String::isEmpty);
         return keys;
     }
@@ -123,12 +126,15 @@ record Settings(
                 };
         boolean keepsUnknown = unknownTypes.equals("fail")
                 || (local && (unknownTypes.equals("keep") || (unknownTypes.equals("auto") && !firesRefunds)));
-        return new Rules(local, exhausted, order, keepsUnknown, timeout);
+        return new Rules(local, exhausted, order, keepsUnknown, timeout, tuning.containsKey(CONSUMER + "batch-size"));
     }
 
-    Map<String, String> config() {
+    Map<String, String> config(Set<Consumer> deployed) {
         Map<String, String> keys = new TreeMap<>(COMMON);
         keys.putAll(tuning);
+        keys.keySet().removeIf(key -> key.startsWith(OF_BILLING) && !deployed.contains(Consumer.BILLING));
+        keys.put(CONSUMER + "permanent-failures", Calls.Invalid.class.getName());
+        keys.put(CONSUMER + "retry-after", Calls.Busy.class.getName() + ":" + Calls.BUSY_WAIT);
         keys.put("outbox.attempts.min-delay", "2ms");
         keys.put("outbox.attempts.max-delay", "40ms");
         keys.put("outbox.relay.retry.min-delay", "20ms");

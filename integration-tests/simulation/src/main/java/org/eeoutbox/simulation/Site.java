@@ -63,7 +63,7 @@ final class Site implements AutoCloseable {
             if (settings.firesRefunds()) {
                 beans.add(Beans.FiresRefunds.class);
             }
-            return new Application(database, settings.config(), beans);
+            return new Application(database, settings.config(consumers), beans);
         });
     }
 

@@ -289,7 +289,10 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         private Job.Next retryOrGiveUp(List<Tally> failed) {
             window.failed(slot);
             String id = event == null ? "without id" : Call.idOf(event);
-            failed.stream().findFirst().ifPresent(first -> stalls.retrying(this, id, first.last()));
+            failed.stream()
+                    .findFirst()
+                    .or(retries::firstWait)
+                    .ifPresent(first -> stalls.retrying(this, id, first.last()));
             if (stopped) {
                 return Job.Next.retryAfter(RetryDelays.ENDLESS_NANOS);
             }

@@ -74,6 +74,12 @@ final class InPlaceRetries {
         return new Tally(setback, failures, attempts, now + delay);
     }
 
+    Optional<Tally> firstWait() {
+        return tallies.values().stream()
+                .filter(tally -> tally.last().kind() == Setback.Kind.WAIT)
+                .findFirst();
+    }
+
     boolean isEmpty() {
         return tallies.isEmpty();
     }

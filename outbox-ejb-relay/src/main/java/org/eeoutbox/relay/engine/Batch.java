@@ -43,6 +43,9 @@ final class Batch {
     /** Whether several events of a chain are sent at once. */
     boolean pipelined;
 
+    /** A moment before its claim's transaction began. */
+    long openedAt;
+
     /** When the claim ended, or its {@link Reservations} were last renewed. */
     long reservedAt;
 

@@ -35,6 +35,7 @@ final class ClaimTransaction implements AutoCloseable {
         if (claim.isPresent()) {
             open.put(batch, claim.get());
             batches.add(batch);
+            batch.openedAt = batches.get(0).openedAt;
         }
         return claim;
     }

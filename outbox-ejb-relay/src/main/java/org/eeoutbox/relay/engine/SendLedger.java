@@ -34,6 +34,7 @@ final class SendLedger {
     /** Takes over the duty to return the shard to the queue, even if its claim fails. */
     Batch open(Shard shard) {
         Batch batch = new Batch(shard);
+        batch.openedAt = now();
         batches.add(batch);
         return batch;
     }

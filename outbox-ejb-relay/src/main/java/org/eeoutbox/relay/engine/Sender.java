@@ -288,7 +288,7 @@ final class Sender {
             return;
         }
         Failures failures = relay.failures();
-        RetryTerms terms = send.terms();
+        RetryTerms terms = termsOf(send);
         if (terms != null && terms.isOnlyAWait()) {
             // Nothing is wrong with the event or with the channel, so there is nothing to classify.
             relay.listeners().aborted(send.event);
@@ -311,6 +311,19 @@ final class Sender {
                         failures.later(send.claimed, cause, channel.suspects().postponed(send.event.id())));
             default -> uncertain(send, cause, trouble == Trouble.CHANNEL, timedOut);
         }
+    }
+
+    /**
+     * PostgreSQL and H2 count a delay from the start of the claim's transaction. A wait that a receiver has asked for must not
+     * end early, so it is extended by the claim's age.
+     */
+    private RetryTerms termsOf(Send send) {
+        RetryTerms terms = send.terms();
+        if (terms == null || terms.notBefore().isZero() || send.batch.phase() != Batch.Phase.CLAIMED) {
+            return terms;
+        }
+        Duration wait = terms.notBefore().plusNanos(clock.getAsLong() - send.batch.openedAt);
+        return new RetryTerms(terms.attempts(), terms.permanent(), wait);
     }
 
     /** The channel's fault, or not known whose. If the channel takes others, this event must not stand in their way. */

@@ -61,6 +61,17 @@ class BacklogViewTest {
     }
 
     @Test
+    void aWaitAtAConsumersRequestCountsTowardsTheAge() {
+        Standing waiting = new Standing(0, Optional.empty(), 1, 1, 0, false, Optional.of(Duration.ofHours(1)));
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+
+        new BacklogView(channels -> Map.of("orders", waiting), Set.of("orders"), now::get)
+                .show(new MicrometerMeter(registry));
+
+        assertThat(registry.get("outbox.oldest.age").gauge().value()).isEqualTo(3600);
+    }
+
+    @Test
     void theFirstScrapeHasNumbers() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         view.show(new MicrometerMeter(registry));

@@ -54,6 +54,22 @@ abstract class InspectionContract extends PendingContract {
     }
 
     @Test
+    void aWaitAtAConsumersRequestMakesItsChannelLag() throws SQLException {
+        Event event = tables.retry(Event.of("a", 1), LATER, 0);
+        tables.update("UPDATE outbox_waiting SET occurred_at = ?", NOON);
+        assertThat(orders().lag()).isZero();
+
+        tables.execute("UPDATE outbox_waiting SET error_kind = 'retry-after'");
+
+        ChannelStatus orders = orders();
+        assertThat(orders.state()).isEqualTo(State.LAGGING);
+        assertThat(orders.reason()).contains("at its consumer's request");
+        assertThat(orders.oldest().map(EventInfo::id)).contains(event.id());
+        assertThat(orders.oldest().flatMap(EventInfo::waiting).map(EventInfo.Waiting::reason))
+                .contains("retry-after");
+    }
+
+    @Test
     void overviewExplainsEachState() throws SQLException {
         tables.pending(Event.of("b", 1).in(0));
         Event old = tables.pending(Event.of("c", 1).in(5));

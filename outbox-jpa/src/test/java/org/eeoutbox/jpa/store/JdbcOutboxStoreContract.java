@@ -350,6 +350,23 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         assertThat(fitting.pending(Set.of("new"))).containsExactly(new ShardId("new", 13));
     }
 
+    @Test
+    void onlyAWaitThatAConsumerHasAskedForCountsTowardsTheAge() throws SQLException {
+        insert("orders", 3, "a", 1, "x");
+        execute("UPDATE outbox_event SET occurred_at = '2020-01-01 00:00:00'");
+        Claim claim = store.claim(SHARD, LIMITS).orElseThrow();
+        Optional<Duration> day = Optional.of(Duration.ofDays(1));
+        claim.settle(new Outcome(
+                List.of(), List.of(new Failed(claim.events().get(0), false, Failed.RETRY_AFTER, "busy", day, true))));
+
+        assertThat(backlog().read(Set.of("orders")).get("orders").retryAfterAge())
+                .hasValueSatisfying(age -> assertThat(age).isGreaterThan(Duration.ofDays(365)));
+
+        execute("UPDATE outbox_waiting SET error_kind = 'IOException'");
+        assertThat(backlog().read(Set.of("orders")).get("orders").retryAfterAge())
+                .isEmpty();
+    }
+
     /** As after a release that has given a channel another name. */
     @Test
     void eventsOfAChannelThatNobodyServesAnyMoreAreNoticed() throws SQLException {

@@ -95,6 +95,15 @@ class ConsumerPagesTest extends EmbeddedConsole {
         assertThat(TABLES.poison().headers()).contains("{\"ce.id\":\"2\"}");
     }
 
+    @Test
+    void aWaitAtAConsumersRequestIsExplained() {
+        TABLES.postpone("retry", "retry-after");
+
+        assertThat(VIEWER.get("").text()).contains("consumer's request");
+        assertThat(VIEWER.get("event?id=" + Tables.POISON).text())
+                .contains("waiting: retry-after", "has asked to be called again later");
+    }
+
     @ParameterizedTest
     @CsvSource({"running, running, Events in slow calls: 1", "retry, unknown-type, knows their type: 1"})
     void aWaitWithoutAFailureDoesNotReadAsOne(String reason, String kind, String overview) {

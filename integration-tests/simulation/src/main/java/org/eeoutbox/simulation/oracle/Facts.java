@@ -95,7 +95,8 @@ record Facts(Rules rules, History history, List<Effect> effects) {
                 || history.has(step -> step.kind == Kind.CALL
                         && step.isAbout(event)
                         && step.consumer == consumer
-                        && step.result != Result.OK);
+                        && step.result != Result.OK
+                        && step.askedWait == null);
     }
 
     private boolean mayBeRejected(Consumer consumer, Event event) {

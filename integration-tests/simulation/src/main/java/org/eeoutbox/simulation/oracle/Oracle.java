@@ -24,13 +24,13 @@ public final class Oracle {
     }
 
     /**
-     * Checks promises 1 to 4.
+     * Checks promises 1 to 4, and as number 6 that consumers are retried as they ask.
      *
      * @param rows all that the outbox's tables hold
      */
     public List<Violation> violations(List<Row> rows) {
         return Stream.of(
-                        losses(rows), repeats(), new Ordering(facts).violations(), new Removals(facts).violations(rows))
+                        losses(rows), repeats(), new Ordering(facts).violations(), new Removals(facts).violations(rows), new Retries(facts).violations())
                 .flatMap(each -> each)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package org.eeoutbox.simulation.oracle;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
@@ -39,6 +40,8 @@ public final class Step {
         OUTAGE,
         /** Offsets do not tell the order of arrival from here on, since the broker has none or has started them again. */
         NO_OFFSETS,
+        /** The simulation has made a waiting row due. */
+        HURRY,
         /** Only for the reader of a history. */
         NOTE
     }
@@ -71,6 +74,8 @@ public final class Step {
     long thread;
     long start;
     Instant startedAt = Instant.MIN;
+    volatile boolean permanent;
+    volatile @Nullable Duration askedWait;
     volatile Result result = Result.UNKNOWN;
     volatile Instant endedAt = Instant.MAX;
     volatile long end = OPEN;
@@ -136,6 +141,18 @@ public final class Step {
         return this;
     }
 
+    /** Notes that a call is about to report a permanent failure. */
+    public Step failsForGood() {
+        permanent = true;
+        return this;
+    }
+
+    /** Notes that a call is about to ask for a wait. */
+    public Step asksToWait(Duration time) {
+        askedWait = time;
+        return this;
+    }
+
     /** Ends the step. */
     public void end(Result result) {
         this.result = result;
@@ -170,7 +187,9 @@ public final class Step {
                         whose,
                         fromCopy ? "from a copy" : "",
                         row == null ? "" : "row " + row.toString().substring(32),
-                        note)
+                        note,
+                        permanent ? "(permanent)" : "",
+                        askedWait == null ? "" : "(asks for " + askedWait + ")")
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
         if (kind == Kind.NOTE || kind == Kind.PRODUCE) {

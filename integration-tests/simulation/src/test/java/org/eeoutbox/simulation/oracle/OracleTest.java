@@ -7,11 +7,13 @@ import static org.eeoutbox.simulation.oracle.Consumer.MAILER;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.eeoutbox.simulation.oracle.Rules.Exhausted;
 import org.eeoutbox.simulation.oracle.Rules.Order;
 import org.eeoutbox.simulation.oracle.Step.Kind;
@@ -28,7 +30,7 @@ class OracleTest {
     private Rules rules = rules(false, Order.WARN);
 
     private static Rules rules(boolean local, Order order) {
-        return new Rules(local, Exhausted.PARKED, order, false, Optional.empty());
+        return new Rules(local, Exhausted.PARKED, order, false, Optional.empty(), false);
     }
 
     private void deploy(Consumer consumer) {
@@ -193,6 +195,44 @@ class OracleTest {
         history.step(Kind.CALL).of(probe).consumer(BILLING).fromCopy(true).begin();
 
         assertThat(oracle().undrained(probe)).map(Violation::promise).contains(5);
+    }
+
+    private void fail(Event event, UnaryOperator<Step> how) {
+        how.apply(history.step(Kind.CALL).of(event).consumer(BILLING).begin()).end(Result.FAILED);
+    }
+
+    @Test
+    void aWaitMustNotEndEarly() {
+        deploy(BILLING);
+        Event event = receive(produce(1));
+        fail(event, call -> call.asksToWait(Duration.ofDays(1)));
+        process(BILLING, event);
+
+        assertThat(broken()).containsExactly(6);
+    }
+
+    @Test
+    void onlyAnOperatorRetriesAPermanentFailure() {
+        deploy(BILLING);
+        Event republished = receive(produce(1));
+        fail(republished, Step::failsForGood);
+        operate(Kind.REPUBLISH, republished);
+        process(BILLING, republished);
+        assertThat(broken()).isEmpty();
+
+        Event retried = receive(produce(2));
+        fail(retried, Step::failsForGood);
+        process(BILLING, retried);
+        assertThat(broken()).containsExactly(6);
+    }
+
+    @Test
+    void aWaitIsNoReasonToSkipAnEvent() {
+        rules = new Rules(false, Exhausted.DROPPED, Order.WARN, false, Optional.empty(), false);
+        deploy(BILLING);
+        fail(receive(produce(1)), call -> call.asksToWait(Duration.ZERO));
+
+        assertThat(broken()).containsExactly(1);
     }
 
     @Test

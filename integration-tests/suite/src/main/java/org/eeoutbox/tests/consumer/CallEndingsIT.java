@@ -42,10 +42,13 @@ class CallEndingsIT {
     static WebArchive war() {
         return new TestWar()
                 .libraries("(?!.*kafka).*")
-                .classes(Endings.class, EndingsEjb.class, Calls.class, Publishing.class)
+                .classes(Endings.class, EndingsEjb.class, RetryingEjb.class, Calls.class, Publishing.class)
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
                 .config("outbox.attempts.min-delay", "10ms")
+                .config("outbox.consumer.endings@RetryingEjb.attempts.max", "2")
+                .config("outbox.consumer.endings@RetryingEjb.attempts.min-delay", "1h")
+                .config("outbox.consumer.endings@RetryingEjb.retry-after", "java.io.IOException:10ms,java.lang.IllegalArgumentException:10ms")
                 .build();
     }
 
@@ -97,6 +100,31 @@ class CallEndingsIT {
         assertSecondCallTakesEffect("bean-error");
     }
 
+    /** After a failed attempt, that consumer would not be called for an hour. */
+    @Test
+    void anEjbThatAsksForAWaitIsRolledBackAndUsesNoAttempt() throws SQLException {
+        assertSecondCallTakesEffect("retry-later");
+    }
+
+    @Test
+    void aListedCheckedExceptionRollsAnEjbBack() throws SQLException {
+        assertSecondCallTakesEffect("retry-checked");
+    }
+
+    @Test
+    void aListedExceptionIsRecognisedInTheContainersWrapper() throws SQLException {
+        assertSecondCallTakesEffect("retry-wrapped");
+    }
+
+    @Test
+    void anEjbsPermanentFailureIsRolledBackAndQuarantined() throws SQLException {
+        publish(new Endings.Asked(id, "retry-never"));
+
+        assertThat(awaitRows("SELECT error_kind FROM outbox_quarantine")).containsExactly("PermanentFailureException");
+        assertThat(effects()).isEmpty();
+        assertThat(calls.of(id)).hasSize(1);
+    }
+
     private void assertSecondCallTakesEffect(String consumer) throws SQLException {
         deliver(new Endings.Asked(id, consumer));
 
@@ -105,15 +133,22 @@ class CallEndingsIT {
     }
 
     private void deliver(Object event) throws SQLException {
+        publish(event);
+        awaitRows("SELECT type FROM outbox_published");
+    }
+
+    private void publish(Object event) throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 Statement sql = connection.createStatement()) {
             sql.execute("CREATE TABLE IF NOT EXISTS ending_effect (id varchar(40), consumer varchar(40))");
         }
         publishing.publish(event);
-        await().pollInSameThread()
+    }
+
+    private List<String> awaitRows(String select) {
+        return await().pollInSameThread()
                 .atMost(Duration.ofSeconds(90))
-                .until(() -> !column("SELECT type FROM outbox_published WHERE aggregateid = '" + id + "'")
-                        .isEmpty());
+                .until(() -> column(select + " WHERE aggregateid = '" + id + "'"), rows -> !rows.isEmpty());
     }
 
     private List<String> effects() throws SQLException {

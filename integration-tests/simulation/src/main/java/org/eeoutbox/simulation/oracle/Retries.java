@@ -1,0 +1,78 @@
+package org.eeoutbox.simulation.oracle;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.eeoutbox.simulation.oracle.Step.Kind;
+import org.eeoutbox.simulation.oracle.Step.Result;
+
+/** Unless something interferes, no call comes before the time that a consumer has asked for, and none after a permanent failure. */
+record Retries(Facts facts) {
+
+    private static final int PROMISE = 6;
+
+    /** Delays are stored in milliseconds, and databases round their times. */
+    private static final Duration ROUNDING = Duration.ofMillis(3);
+
+    private static final Set<Kind> INTERVENTIONS = Set.of(
+            Kind.REPUBLISH, Kind.REPAIR, Kind.RELEASE, Kind.SKIP, Kind.DISCARD, Kind.ERASE, Kind.REPLAY, Kind.HURRY);
+
+    /** A timeout replaces what the call throws. After a batch has failed, its events are delivered singly at once. */
+    Stream<Violation> violations() {
+        if (facts.rules().timeout().isPresent()) {
+            return Stream.empty();
+        }
+        return facts.history().where(step -> step.permanent || step.askedWait != null).stream()
+                .filter(call -> !facts.rules().batches() || !requireNonNull(call.consumer).hasInbox())
+                .flatMap(call -> next(call)
+                        .filter(next -> isUndisturbed(call, next))
+                        .flatMap(next -> fault(call, next))
+                        .map(text -> new Violation(
+                                PROMISE, call.aggregate, call.consumer + " was called with " + call.event + text))
+                        .stream());
+    }
+
+    private Optional<Step> next(Step call) {
+        return facts
+                .history()
+                .where(step -> step.kind == Kind.CALL
+                        && step.consumer == call.consumer
+                        && step.isAbout(requireNonNull(call.event))
+                        && step.start > call.end)
+                .stream()
+                .findFirst();
+    }
+
+    private Optional<String> fault(Step call, Step next) {
+        Duration asked = call.askedWait;
+        if (asked == null) {
+            boolean endless = !facts.rules().local() && facts.rules().exhausted() == Rules.Exhausted.STAYS;
+            return endless ? Optional.empty() : Optional.of(" after a permanent failure.");
+        }
+        Duration waited = Duration.between(call.endedAt, next.startedAt);
+        return waited.plus(ROUNDING).compareTo(asked) < 0
+                ? Optional.of(" after " + waited + " instead of " + asked + ".")
+                : Optional.empty();
+    }
+
+    /** A consumer that was added later can get several copies of one event. */
+    private boolean isUndisturbed(Step call, Step next) {
+        Event event = requireNonNull(call.event);
+        History history = facts.history();
+        List<Step> deliveries =
+                history.where(step -> step.kind == Kind.RECEIVE && step.isAbout(event) && step.start < next.start);
+        return deliveries.size() <= 1
+                && facts.wasDeployed(requireNonNull(call.consumer), event)
+                && !history.has(step -> step.kind == Kind.OUTAGE && step.start < next.start)
+                && !history.has(step -> step.kind == Kind.NODE && step.result != Result.OK && step.end < next.start)
+                && !history.has(step -> step.kind == Kind.REPLAY && step.aggregate.equals(call.aggregate))
+                && !history.has(step -> INTERVENTIONS.contains(step.kind)
+                        && step.aggregate.equals(call.aggregate)
+                        && step.start < next.start
+                        && step.end > call.start);
+    }
+}
