@@ -194,7 +194,9 @@ final class Delivery {
                 if (row != null) {
                     row.requireUnchanged();
                 }
-                return hold == null ? result(consumer, call(consumer, event, watch)) : callOrPark(consumer, hold, watch);
+                return hold == null
+                        ? result(consumer, call(consumer, event, watch))
+                        : callOrPark(consumer, hold, watch);
             } catch (RuntimeException e) {
                 return result(consumer, Optional.of(new Failure(consumer, e)));
             }
@@ -264,7 +266,10 @@ final class Delivery {
         public Result run(CallObserver watch) {
             try {
                 copy.requireUnchanged();
-                return recorded.isPresent() && parking.get().isUntried(copy.event().id()) ? result(consumer, recorded) : deliver(watch);
+                return recorded.isPresent()
+                                && parking.get().isUntried(copy.event().id())
+                        ? result(consumer, recorded)
+                        : deliver(watch);
             } catch (RuntimeException e) {
                 // Such as headers that were repaired wrongly.
                 return result(consumer, Optional.of(new Failure(consumer, e)));

@@ -18,5 +18,4 @@ public record RetryTerms(List<RelayConfig.Retry> attempts, boolean permanent, Du
     boolean isOnlyAWait() {
         return attempts.isEmpty() && !permanent;
     }
-
 }

@@ -68,10 +68,14 @@ class RetrySettingsTest {
     @Test
     void eachValueFallsBackToTheChannelAndThenToTheApplication() {
         Map<String, String> settings = Map.of(
-                "outbox.attempts.max-delay", "1min",
-                ORDERS + ".attempts.max", "3",
-                ORDERS + "@Mailer.attempts.max", "300",
-                ORDERS + "@Mailer.attempts.min-delay", "10min");
+                "outbox.attempts.max-delay",
+                "1min",
+                ORDERS + ".attempts.max",
+                "3",
+                ORDERS + "@Mailer.attempts.max",
+                "300",
+                ORDERS + "@Mailer.attempts.min-delay",
+                "10min");
         ConsumerPlan plan = plan(settings);
 
         assertThat(plan.retries().of("billing"))
@@ -137,13 +141,7 @@ class RetrySettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "1h, -5, PT1S",
-        "1h, 0, PT1S",
-        "20ms, 0, PT0.02S",
-        "1h, 90, PT1M30S",
-        "1s, 9223372036854775807, PT24H"
-    })
+    @CsvSource({"1h, -5, PT1S", "1h, 0, PT1S", "20ms, 0, PT0.02S", "1h, 90, PT1M30S", "1s, 9223372036854775807, PT24H"})
     void aWaitIsNeitherATightLoopNorEndless(String minDelay, long seconds, Duration expected) {
         RetryPolicy policy =
                 plan(Map.of(ORDERS + ".attempts.min-delay", minDelay)).retries().of("billing");

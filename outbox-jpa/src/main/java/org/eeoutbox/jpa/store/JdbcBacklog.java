@@ -216,7 +216,13 @@ public final class JdbcBacklog implements Backlog {
 
         Standing standing() {
             return new Standing(
-                    pending, Optional.ofNullable(age), Math.min(waiting, MOST), blocked, quarantined, paused, Optional.ofNullable(retryAfterAge));
+                    pending,
+                    Optional.ofNullable(age),
+                    Math.min(waiting, MOST),
+                    blocked,
+                    quarantined,
+                    paused,
+                    Optional.ofNullable(retryAfterAge));
         }
     }
 }

@@ -30,7 +30,11 @@ public final class Oracle {
      */
     public List<Violation> violations(List<Row> rows) {
         return Stream.of(
-                        losses(rows), repeats(), new Ordering(facts).violations(), new Removals(facts).violations(rows), new Retries(facts).violations())
+                        losses(rows),
+                        repeats(),
+                        new Ordering(facts).violations(),
+                        new Removals(facts).violations(rows),
+                        new Retries(facts).violations())
                 .flatMap(each -> each)
                 .toList();
     }

@@ -27,7 +27,8 @@ record Retries(Facts facts) {
             return Stream.empty();
         }
         return facts.history().where(step -> step.permanent || step.askedWait != null).stream()
-                .filter(call -> !facts.rules().batches() || !requireNonNull(call.consumer).hasInbox())
+                .filter(call -> !facts.rules().batches()
+                        || !requireNonNull(call.consumer).hasInbox())
                 .flatMap(call -> next(call)
                         .filter(next -> isUndisturbed(call, next))
                         .flatMap(next -> fault(call, next))

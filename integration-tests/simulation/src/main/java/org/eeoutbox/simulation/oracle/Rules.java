@@ -9,7 +9,13 @@ import java.util.Optional;
  * @param keepsUnknown whether an event that no consumer takes must be kept
  * @param batches whether several events may share a transaction
  */
-public record Rules(boolean local, Exhausted exhausted, Order order, boolean keepsUnknown, Optional<Duration> timeout, boolean batches) {
+public record Rules(
+        boolean local,
+        Exhausted exhausted,
+        Order order,
+        boolean keepsUnknown,
+        Optional<Duration> timeout,
+        boolean batches) {
 
     /** What becomes of an event whose attempts are used up. */
     public enum Exhausted {

@@ -48,7 +48,9 @@ class CallEndingsIT {
                 .config("outbox.attempts.min-delay", "10ms")
                 .config("outbox.consumer.endings@RetryingEjb.attempts.max", "2")
                 .config("outbox.consumer.endings@RetryingEjb.attempts.min-delay", "1h")
-                .config("outbox.consumer.endings@RetryingEjb.retry-after", "java.io.IOException:10ms,java.lang.IllegalArgumentException:10ms")
+                .config(
+                        "outbox.consumer.endings@RetryingEjb.retry-after",
+                        "java.io.IOException:10ms,java.lang.IllegalArgumentException:10ms")
                 .build();
     }
 

@@ -12,21 +12,15 @@ import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import java.io.FileNotFoundException;
 import java.net.ConnectException;
-import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
-import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
-import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.testing.junit.Retried.Paid;
 import org.eeoutbox.testing.junit.Retried.Placed;
 import org.junit.jupiter.api.AfterEach;
@@ -96,8 +90,8 @@ class ParkedRetriesTest {
         nodes.start();
 
         eventually()
-                .until(() ->
-                        rows("outbox_quarantine").size() == 1 && effects("mailed").size() == 2);
+                .until(() -> rows("outbox_quarantine").size() == 1
+                        && effects("mailed").size() == 2);
         assertThat(Effects.strings("SELECT error FROM outbox_quarantine"))
                 .containsExactly(Retried.Billing.class.getName()
                         + ".placed: org.eeoutbox.PermanentFailureException: No such customer.");

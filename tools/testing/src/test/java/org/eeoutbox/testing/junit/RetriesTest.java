@@ -13,7 +13,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.io.FileNotFoundException;
-import java.net.ConnectException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
@@ -23,11 +22,8 @@ import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.operations.AggregateKey;
-import org.eeoutbox.operations.EventCriteria;
-import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.spi.Backlog;
-import org.eeoutbox.testing.junit.Retried.Paid;
 import org.eeoutbox.testing.junit.Retried.Placed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,9 +168,10 @@ class RetriesTest {
         assertThat(Effects.all()).containsExactlyInAnyOrder("mailed a1", "billed b1", "mailed b1");
         assertThat(calls("billed a1")).isOne();
         assertThat(acked).isEmpty();
-        eventually().untilAsserted(() -> assertThat(node.engine.stalledConsumers())
-                .extracting(StalledConsumer::reason)
-                .anyMatch(reason -> reason.contains("billing has asked for a wait of PT1H")));
+        eventually()
+                .untilAsserted(() -> assertThat(node.engine.stalledConsumers())
+                        .extracting(StalledConsumer::reason)
+                        .anyMatch(reason -> reason.contains("billing has asked for a wait of PT1H")));
         assertThat(node.engine.retryAge("payments")).isPositive();
         assertThat(node.engine.retryAge("orders")).isZero();
     }
