@@ -1,11 +1,11 @@
 package org.eeoutbox;
 
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.eeoutbox.internal.consumer.Timestamps;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -138,7 +138,7 @@ public interface EventMetadata {
      * @throws java.time.format.DateTimeParseException if the attribute is no RFC 3339 timestamp
      */
     default Optional<Instant> time() {
-        return attribute("time").map(text -> OffsetDateTime.parse(text).toInstant());
+        return attribute("time").map(Timestamps::parse);
     }
 
     private String required(String name) {

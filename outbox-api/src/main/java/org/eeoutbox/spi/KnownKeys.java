@@ -23,7 +23,7 @@ public final class KnownKeys {
     private static final Pattern OF_CONSUMER =
             Pattern.compile("outbox\\.(inbox\\..+\\.order|consumer\\..+\\.(unknown-types|on-failure"
                     + "|attempts\\.(max|min-delay|max-delay)|permanent-failures|retry-after"
-                    + "|concurrency|slow-after|spare-threads|timeout))");
+                    + "|concurrency|batch-size|slow-after|spare-threads|timeout))");
 
     /** What Kubernetes sets for a service whose name begins like our keys. */
     private static final Pattern OF_KUBERNETES =
@@ -62,6 +62,7 @@ public final class KnownKeys {
             "outbox.consumer.<channel>.permanent-failures",
             "outbox.consumer.<channel>.retry-after",
             "outbox.consumer.<channel>.slow-after",
+            "outbox.consumer.<channel>.batch-size",
             "outbox.consumer.<channel>.spare-threads",
             "outbox.consumer.<channel>.timeout",
             "outbox.consumer.<channel>.unknown-types",

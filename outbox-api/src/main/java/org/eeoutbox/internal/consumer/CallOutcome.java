@@ -25,6 +25,8 @@ public final class CallOutcome {
     private @Nullable Throwable inboxFailure;
     private @Nullable AtomicBoolean committed;
     private boolean ended;
+    private volatile @Nullable SharedTransaction shared;
+    private boolean called;
 
     /**
      * Begins a call.
@@ -90,6 +92,35 @@ public final class CallOutcome {
     }
 
     /**
+     * Makes this a call of a batch. It then ends before its transaction does.
+     *
+     * @param transaction the batch's, in which the inbox already has the event
+     */
+    public void join(SharedTransaction transaction) {
+        shared = transaction;
+    }
+
+    /**
+     * Finds the transaction of the call's batch.
+     *
+     * @return empty for a single call
+     */
+    public Optional<SharedTransaction> shared() {
+        return Optional.ofNullable(shared);
+    }
+
+    /**
+     * Notes that a batch's call has reached the method. An interceptor may proceed twice, or never.
+     *
+     * @return whether it is the first time
+     */
+    public synchronized boolean enterMethod() {
+        boolean first = !called;
+        called = true;
+        return first;
+    }
+
+    /**
      * Notes the inbox's result, which an interceptor further out might swallow. The last one counts.
      *
      * @param thrown {@code null} if the event was processed or is a duplicate
@@ -129,7 +160,10 @@ public final class CallOutcome {
             ended = true;
             raise(failure);
             raise(hasFallback ? null : inboxFailure);
-            if (committed != null && !committed.get()) {
+            if (shared != null && !called) {
+                throw new OutboxMessageException(name() + " was not reached, so the inbox must not keep its event.");
+            }
+            if (shared == null && committed != null && !committed.get()) {
                 throw new OutboxTransactionRequiredException(name() + " has returned, but its transaction did not"
                         + " commit: it was marked for rollback or timed out. The event is delivered again. Let"
                         + " exceptions propagate, or do what may fail in a transaction of its own.");

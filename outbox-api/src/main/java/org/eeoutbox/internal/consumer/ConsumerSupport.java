@@ -1,6 +1,7 @@
 package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Type;
+import java.util.function.Consumer;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.jspecify.annotations.NullMarked;
@@ -68,9 +69,18 @@ public interface ConsumerSupport {
     /**
      * Rolls back a transaction that a consumer has left on this thread.
      *
+     * @param timeout whether to reset the thread's transaction timeout even if there is none, which is costly
      * @return whether there was one
      */
-    boolean resetTransaction();
+    boolean resetTransaction(boolean timeout);
+
+    /**
+     * Runs a batch in a new transaction. Whatever the batch throws rolls that back, and is thrown here.
+     *
+     * @param batch stores its events in the inbox, and calls the consumer
+     * @return {@code false} if {@link SharedTransaction#receive} has refused the events; otherwise it has committed
+     */
+    boolean share(Consumer<SharedTransaction> batch);
 
     /**
      * Unwraps a structured-mode CloudEvent that {@link #read} could not, perhaps after a repair.

@@ -3,6 +3,7 @@ package org.eeoutbox.internal.consumer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -54,6 +55,14 @@ public interface Parking {
      * @return the state of its queue
      */
     State state(AggregateKey aggregate);
+
+    /**
+     * Asks for many aggregates at once.
+     *
+     * @param aggregates with one consumer's channel
+     * @return some or all of those whose {@link #state} is {@link State#EMPTY}
+     */
+    Set<AggregateKey> withoutQueue(Set<AggregateKey> aggregates);
 
     /**
      * Reads the beginning of an aggregate's queue.

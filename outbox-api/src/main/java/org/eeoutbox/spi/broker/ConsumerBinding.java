@@ -50,7 +50,7 @@ public interface ConsumerBinding {
          * Reads whether the consumers request further messages before they ack. They then ack and nack in the order of
          * arrival, from any thread.
          *
-         * @return how many calls run at once, which may be 1; empty if the consumers take one message at a time
+         * @return how many events are processed at once, which may be 1; empty if the consumers take one message at a time
          */
         public OptionalInt concurrency() {
             String value = attributes.get(CONCURRENCY);

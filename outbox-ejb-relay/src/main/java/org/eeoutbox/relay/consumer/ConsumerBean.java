@@ -15,10 +15,29 @@ import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer method that is ready to be called, through its bean's interceptors. Thread-safe. */
-record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, Type view, Method target) {
+record ConsumerBean(
+        ConsumerMethod consumer, EventSelector selector, Bean<?> bean, Type view, Method target, Traits traits) {
+
+    /** What every call needs to know of the method's declaration, read once. */
+    record Traits(String name, boolean idempotent, boolean acksManually, boolean hasFallback) {}
+
+    private ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, Type view, Method target) {
+        this(
+                consumer,
+                selector,
+                bean,
+                view,
+                target,
+                new Traits(
+                        consumer.name(),
+                        consumer.idempotentName().isPresent(),
+                        consumer.acksManually(),
+                        consumer.signature().hasFaultTolerance("Fallback")));
+    }
 
     /** An EJB is called through the business interface or the no-interface view that has the method. */
     static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
@@ -45,25 +64,30 @@ record ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bea
             throws Exception {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         CallOutcome outcome = delivery.outcome();
+        boolean single = outcome.shared().isEmpty();
         // A dependent bean lives for this one call.
         CreationalContext<?> context = beans.createCreationalContext(bean);
         try {
             Object instance = beans.getReference(bean, view, context);
-            DeliveredMessage message = new DeliveredMessage(payload, consumer.name(), outcome);
+            DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
             Object result = delivery.call(
                     () -> target.invoke(instance, arguments(consumer.takesMessage() ? message : payload, delivery)));
-            if (support.resetTransaction()) {
+            // Within the inbox's transaction, a method may not use UserTransaction, and so has set no timeout.
+            if (single && support.resetTransaction(!traits.idempotent())) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"
                         + " @Transactional."));
             }
-            if (consumer.acksManually()) {
+            if (traits.acksManually()) {
                 result = (result instanceof CompletionStage<?> stage ? stage : CompletableFuture.completedStage(null))
                         .thenCompose(done -> message.responded());
             }
-            outcome.end(result, consumer.signature().hasFaultTolerance("Fallback"));
+            outcome.end(result, traits.hasFallback());
+            outcome.shared().ifPresent(SharedTransaction::endCall);
         } catch (InvocationTargetException e) {
-            support.resetTransaction();
+            if (single) {
+                support.resetTransaction(true);
+            }
             throw unwrap(e);
         } finally {
             Thread.interrupted();

@@ -63,7 +63,16 @@ public enum ConsumerLog implements LogMessage {
             338,
             Level.WARNING,
             "The consumer %s has asked to get event %s of channel '%s' again in %s. The later events of its aggregate wait too. Cause: %s"),
-    CONNECTOR_WARNING(345, Level.WARNING, "For the consumers of channel '%s', %s");
+    CONNECTOR_WARNING(345, Level.WARNING, "For the consumers of channel '%s', %s"),
+    NO_BATCHES(346, Level.WARNING, "The consumer '%s' gets its events singly despite '%s', since %s."),
+    BATCH_FAILED(
+            347,
+            Level.INFO,
+            "A batch of %s events of channel '%s' was rolled back for the consumer '%s' (%s). They are delivered singly."),
+    BATCH_DEADLOCK(
+            348,
+            Level.WARNING,
+            "A batch of the consumer '%s' has met a deadlock, so channel '%s' delivers singly for a minute. If the calls of different aggregates change the same rows, set '%s' to 1.");
 
     private static final int MAX_TEXT = 500;
 

@@ -19,13 +19,15 @@ public record ConsumerSettings(
         OptionalInt concurrency,
         Duration slowAfter,
         int spareThreads,
-        Optional<Duration> timeout) {
+        Optional<Duration> timeout,
+        int batchSize) {
 
     /** What follows the channel's name in a key. */
-    static final List<String> ATTRIBUTES =
-            List.of("unknown-types", "on-failure", "concurrency", "slow-after", "spare-threads", "timeout");
+    static final List<String> ATTRIBUTES = List.of(
+            "unknown-types", "on-failure", "concurrency", "slow-after", "spare-threads", "timeout", "batch-size");
 
     private static final int MAX_THREADS = 256;
+    private static final int MAX_BATCH_SIZE = 1_000;
     private static final Duration SHORTEST = Duration.ofMillis(10);
     private static final Duration LONGEST = Duration.ofDays(1);
 
@@ -47,6 +49,18 @@ public record ConsumerSettings(
         QUARANTINE
     }
 
+    /** Settings without batches. */
+    public ConsumerSettings(
+            String channel,
+            UnknownTypes unknownTypes,
+            OnFailure onFailure,
+            OptionalInt concurrency,
+            Duration slowAfter,
+            int spareThreads,
+            Optional<Duration> timeout) {
+        this(channel, unknownTypes, onFailure, concurrency, slowAfter, spareThreads, timeout, 1);
+    }
+
     static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
         int concurrency = config.number(key(channel, "concurrency"), 0, 1, MAX_THREADS);
         String timeout = key(channel, "timeout");
@@ -59,7 +73,8 @@ public record ConsumerSettings(
                 concurrency == 0 ? OptionalInt.empty() : OptionalInt.of(concurrency),
                 config.duration(key(channel, "slow-after"), Duration.ofSeconds(5), SHORTEST, LONGEST),
                 config.number(key(channel, "spare-threads"), 8, 0, MAX_THREADS),
-                unlimited ? Optional.empty() : Optional.of(config.duration(timeout, LONGEST, SHORTEST, LONGEST)));
+                unlimited ? Optional.empty() : Optional.of(config.duration(timeout, LONGEST, SHORTEST, LONGEST)),
+                config.number(key(channel, "batch-size"), 1, 1, MAX_BATCH_SIZE));
     }
 
     static String key(String channel, String attribute) {
@@ -69,6 +84,16 @@ public record ConsumerSettings(
     /** The full key of one of this channel's attributes. */
     public String key(String attribute) {
         return key(channel, attribute);
+    }
+
+    /** Whether a broker's channel takes further events before it has acked one. */
+    public boolean readsAhead() {
+        return concurrency.isPresent() || parks() || batchSize > 1;
+    }
+
+    /** How many events a broker's channel processes at once. */
+    public int eventsAtOnce() {
+        return concurrency.orElse(1) * batchSize;
     }
 
     /** Whether a consumer's failed events are parked in its database. */

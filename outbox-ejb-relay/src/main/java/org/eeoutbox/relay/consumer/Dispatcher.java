@@ -98,7 +98,7 @@ public final class Dispatcher {
     /** Whether a consumer uses the inbox. */
     public boolean isIdempotent(String channel, String consumer) {
         return requireNonNull(of(channel).byName().get(consumer)).stream()
-                .anyMatch(each -> each.consumer().idempotentName().isPresent());
+                .anyMatch(each -> each.traits().idempotent());
     }
 
     /** The inbox's part of consuming. */
@@ -113,46 +113,74 @@ public final class Dispatcher {
 
     /** Calls those of one consumer's methods that take the event, or else moves its order check past the event. */
     public Optional<Failure> deliver(String channel, String consumer, Envelope received, CallObserver observer) {
-        Consumers all = of(channel);
-        List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
         boolean idempotent = isIdempotent(channel, consumer);
-        Envelope event;
-        Envelope deserialized;
-        Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
+        Selection selection;
         try {
-            event = support.unwrap(received);
-            methods.forEach(each ->
-                    select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));
-            if (selected.isEmpty()) {
-                checkUnknownType(all, consumer, event.metadata());
-                if (idempotent) {
-                    support.skip(event.metadata(), consumer);
-                }
+            selection = select(channel, consumer, received);
+            if (idempotent && selection.methods().isEmpty()) {
+                support.skip(selection.event().metadata(), consumer);
             }
-            // Before the call, whose timeout would blame the event for a slow registry.
-            deserialized = deserialize(all.deserializer(), event, selected.values());
-        } catch (RuntimeException e) {
+        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             if (idempotent && !(e instanceof OutboxOrderException)) {
                 support.failed(consumer);
             }
             return Optional.of(new Failure(consumer, e));
         }
-        RetryPolicy policy = all.retries().of(consumer);
+        RetryPolicy policy = retries(channel).of(consumer);
         List<Failure> failures = new ArrayList<>();
-        selected.forEach((target, choice) -> {
-            ConsumerMethod method = target.consumer();
+        selection.methods().forEach((target, choice) -> {
             Call call = new Call(
                     channel,
                     consumer,
-                    method.name(),
-                    takesBytes(choice) ? event : deserialized,
-                    new CallOutcome(method.method(), policy::hasRuleFor));
+                    target.traits().name(),
+                    selection.eventFor(choice),
+                    new CallOutcome(target.consumer().method(), policy::hasRuleFor));
             invoker.call(target, choice, call, observer).ifPresent(cause -> {
                 logFailure(call, cause, policy);
                 failures.add(new Failure(call.method(), cause));
             });
         });
         return failures.stream().findFirst();
+    }
+
+    /** The methods of one consumer that take an event. */
+    record Selection(Envelope event, Envelope deserialized, Map<ConsumerBean, EventSelector.Choice> methods) {
+        Envelope eventFor(EventSelector.Choice choice) {
+            return takesBytes(choice) ? event : deserialized;
+        }
+    }
+
+    Selection select(String channel, String consumer, Envelope received) {
+        Consumers all = of(channel);
+        List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
+        Envelope event = support.unwrap(received);
+        Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
+        methods.forEach(
+                each -> select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));
+        if (selected.isEmpty()) {
+            checkUnknownType(all, consumer, event.metadata());
+        }
+        // Before the call, whose timeout would blame the event for a slow registry.
+        return new Selection(event, deserialize(all.deserializer(), event, selected.values()), selected);
+    }
+
+    /** Begins a batch for a consumer that {@link #whyNoBatches} does not object to. */
+    public ConsumerBatch newBatch(String channel, String consumer) {
+        return new ConsumerBatch(this, invoker, channel, consumer);
+    }
+
+    /** Why a consumer's calls cannot share a transaction, as far as its declaration shows. */
+    public Optional<String> whyNoBatches(String channel, String consumer) {
+        for (ConsumerBean each : requireNonNull(of(channel).byName().get(consumer))) {
+            String method = each.traits().name();
+            if (!each.traits().idempotent()) {
+                return Optional.of(method + " is not @Idempotent");
+            }
+            if (each.traits().hasFallback() || each.consumer().signature().hasFaultTolerance("Retry")) {
+                return Optional.of(method + " has @Retry or @Fallback, which need a transaction for each attempt");
+            }
+        }
+        return Optional.empty();
     }
 
     /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */

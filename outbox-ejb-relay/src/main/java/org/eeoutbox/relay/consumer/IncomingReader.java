@@ -87,9 +87,7 @@ record IncomingReader(
     /** Adds what a binding needs to know of the consumers. */
     private static Settings describe(ConsumerSettings consumers, Settings incoming) {
         boolean nacks = consumers.onFailure() == OnFailure.NACK;
-        Settings described = consumers.concurrency().isPresent() || consumers.parks()
-                ? incoming.concurrent(consumers.concurrency().orElse(1), nacks)
-                : incoming;
+        Settings described = consumers.readsAhead() ? incoming.concurrent(consumers.eventsAtOnce(), nacks) : incoming;
         return nacks || consumers.onFailure() == OnFailure.SKIP ? described.withLimitedAttempts() : described;
     }
 

@@ -1,11 +1,16 @@
 package org.eeoutbox.relay.consumer;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
@@ -25,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Invoker {
 
     private final Instance<RequestContextController> requests;
+    private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
     private final BeanManager beanManager;
     private final ConsumerSupport support;
     private final PayloadDecoder decoder;
@@ -71,7 +77,7 @@ final class Invoker {
         }
         Throwable failure = null;
         try {
-            inRequest(target, choice, call);
+            invoke(target, choice, call);
         } catch (Throwable e) {
             // After a timeout or a nack, what the method throws is only a consequence.
             Throwable cause = call.outcome().failure().orElse(e);
@@ -81,19 +87,34 @@ final class Invoker {
         return Optional.ofNullable(failure);
     }
 
-    private void inRequest(ConsumerBean target, EventSelector.Choice choice, Call call) throws Exception {
-        RequestContextController request = requests.get();
-        request.activate();
-        try {
+    private void invoke(ConsumerBean target, EventSelector.Choice choice, Call call) throws Exception {
+        try (Request request = new Request()) {
+            request.controller.activate();
             Object payload = payload(target, choice, call.event());
             target.call(
                     beanManager,
                     support,
                     payload,
                     new CurrentDelivery(target.consumer().method(), call.event().metadata(), call.outcome()));
-        } finally {
-            request.deactivate();
-            requests.destroy(request);
+        }
+    }
+
+    /** For work that opens the persistence context, whose callbacks may use request-scoped beans. */
+    boolean inRequest(BooleanSupplier work) {
+        try (Request request = new Request()) {
+            request.controller.activate();
+            return work.getAsBoolean();
+        }
+    }
+
+    /** Borrows a controller, since creating one for each call is costly. There are as many as calls have run at once. */
+    private final class Request implements AutoCloseable {
+        final RequestContextController controller = requireNonNullElseGet(idle.poll(), requests::get);
+
+        @Override
+        public void close() {
+            controller.deactivate();
+            idle.add(controller);
         }
     }
 

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
@@ -46,6 +47,11 @@ interface Attempt {
     /** The same without some consumers, which a later run can serve. The result says nothing about those. */
     default Result run(CallObserver observer, Set<String> leftOut) {
         return run(observer);
+    }
+
+    /** Empty if the event cannot be part of a batch. */
+    default Optional<Outstanding> outstanding() {
+        return Optional.empty();
     }
 
     /** Fails a consumer's call that has not returned, and ends its run. Must not block. */

@@ -38,6 +38,13 @@ final class Blame {
                         || isDiskFull(cause));
     }
 
+    /** Also a serialization failure, which MariaDB and MySQL do not tell apart. */
+    static boolean isDeadlock(Throwable failure) {
+        return causes(failure)
+                .anyMatch(cause -> cause instanceof SQLException sql
+                        && ("40P01".equals(sql.getSQLState()) || "40001".equals(sql.getSQLState())));
+    }
+
     /** A database with a full disk still answers the probe. MariaDB and MySQL have only error codes for it. */
     private static boolean isDiskFull(Throwable cause) {
         return cause instanceof SQLException sql

@@ -1,9 +1,7 @@
 package org.eeoutbox.relay.delivery;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +15,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
@@ -38,10 +37,15 @@ final class CallScheduler {
     /** A submitter of jobs. Each may keep all threads busy, and they take turns. */
     final class Source {
 
+        private final Batches batching;
         private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
         /** Its jobs that are ready, or running and not slow. */
         private final AtomicInteger load = new AtomicInteger();
+
+        private Source(Batches batching) {
+            this.batching = batching;
+        }
 
         Job submit(Object lane, Job.Task task) {
             Job job = new Job(this, lane, task);
@@ -58,7 +62,7 @@ final class CallScheduler {
         int capacity() {
             // In this order: a call that becomes slow takes its thread away before it leaves the load.
             int busy = load.get();
-            return usableThreads - busy;
+            return threads.usable() * batching.size() - busy;
         }
 
         /** The listener is run without the lock whenever the capacity may have grown. */
@@ -68,8 +72,7 @@ final class CallScheduler {
     }
 
     private final ConsumerSettings settings;
-    private final int concurrency;
-    private final WorkerThreads factory;
+    private final Batches batches;
     private final LongSupplier clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
@@ -77,36 +80,42 @@ final class CallScheduler {
     private final Lanes lanes = new Lanes(this::onReady);
     private final List<Source> sources = new CopyOnWriteArrayList<>();
     private final Set<Run> runs = new HashSet<>();
-    private final Set<Thread> threads = new HashSet<>();
-
-    /** One for each thread that may exist, since only a thread of the application can create them. */
-    private final Deque<Executor> contexts = new ArrayDeque<>();
-
+    private final CallThreads threads;
     private final Thread watchdog;
     private final LogLimiter limiter;
 
-    /** Those that are not occupied by slow calls. */
-    private volatile int usableThreads;
-
-    private int slowRuns;
     private boolean watchdogIsIdle;
     private boolean stopped;
 
-    /** Call it on a thread of the application, whose context the calls get. */
     CallScheduler(ConsumerSettings settings, int concurrency, WorkerThreads factory, LongSupplier nanoClock) {
+        this(settings, concurrency, factory, nanoClock, Batches.NONE);
+    }
+
+    /** Call it on a thread of the application, whose context the calls get. */
+    CallScheduler(
+            ConsumerSettings settings,
+            int concurrency,
+            WorkerThreads factory,
+            LongSupplier nanoClock,
+            Batches batches) {
         this.settings = settings;
-        this.concurrency = concurrency;
-        this.factory = factory;
+        this.batches = batches;
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
-        for (int i = 0; i < concurrency + settings.spareThreads(); i++) {
-            contexts.add(factory.parts());
-        }
+        this.threads = new CallThreads(concurrency, settings.spareThreads(), factory);
         this.watchdog = factory.newThread(this::supervise);
     }
 
     Source newSource() {
-        Source source = new Source();
+        return add(new Source(Batches.NONE));
+    }
+
+    /** Has the capacity of a batch for each thread. */
+    Source newBatchSource() {
+        return add(new Source(batches));
+    }
+
+    private Source add(Source source) {
         sources.add(source);
         return source;
     }
@@ -121,24 +130,24 @@ final class CallScheduler {
         work.signal();
     }
 
-    private void unload(Job job) {
-        job.source.load.decrementAndGet();
+    private void unload(Run run) {
+        run.firsts().forEach(job -> job.source.load.decrementAndGet());
     }
 
     /** Interrupts the job's call, and drops the job. */
     void cancel(Job job) {
         locked(() -> {
             job.cancelled = true;
-            runs.stream()
-                    .filter(run -> run.job.equals(job))
-                    .forEach(run -> run.interrupt(
-                            "its event was discarded, repaired or taken by another node", clock.getAsLong()));
+            runs.stream().filter(run -> run.has(job)).forEach(run -> {
+                run.cancelled = true;
+                run.interrupt("its event was discarded, repaired or taken by another node", clock.getAsLong());
+            });
         });
     }
 
     /** The job's current call, if it is in one. */
     Optional<SlowCall> progress(Job job) {
-        return describe(run -> run.job.equals(job)).stream().findFirst();
+        return describe(run -> run.has(job)).stream().findFirst();
     }
 
     List<SlowCall> slowCalls() {
@@ -160,8 +169,7 @@ final class CallScheduler {
             }
         } finally {
             locked(() -> {
-                threads.remove(Thread.currentThread());
-                contexts.add(context);
+                threads.end(context);
                 watch.signal();
             });
         }
@@ -171,10 +179,13 @@ final class CallScheduler {
     private @Nullable Run take() {
         lock.lock();
         try {
-            while (!stopped && threads.size() <= wantedThreads()) {
+            while (!stopped && !threads.areTooMany()) {
                 Job job = lanes.poll();
                 if (job != null) {
-                    Run run = new Run(job, Thread.currentThread(), clock.getAsLong());
+                    int idle = Math.max(0, threads.count() - runs.size() - 1);
+                    JobBatch batch = JobBatch.gather(job, lanes, batches, idle);
+                    job.tried = true;
+                    Run run = new Run(job, batch, Thread.currentThread(), clock.getAsLong());
                     runs.add(run);
                     if (watchdogIsIdle) {
                         watch.signal();
@@ -183,7 +194,7 @@ final class CallScheduler {
                 }
                 work.awaitUninterruptibly();
             }
-            threads.remove(Thread.currentThread());
+            threads.leave();
             work.signal();
             return null;
         } finally {
@@ -196,11 +207,13 @@ final class CallScheduler {
         Job.Next[] next = {Job.Next.retryAfter(Duration.ofSeconds(1).toNanos())};
         try {
             Thread.interrupted();
-            context.execute(() -> next[0] = run.job.task.run(call -> begin(run, call)));
+            context.execute(() -> next[0] = run.task().run(call -> begin(run, call)));
         } catch (Run.Abandoned e) {
             next[0] = Job.Next.finish(() -> {});
-        } catch (RuntimeException | Error e) {
-            ConsumerLog.UNEXPECTED.limited(limiter, "", e, settings.channel());
+        } catch (Run.Postponed e) {
+            // It runs again.
+        } catch (Throwable e) { // Also a checked exception that a container throws undeclared.
+            unexpected(e);
         }
         locked(() -> release(run, next[0]));
         Runnable finish = next[0].finish();
@@ -212,21 +225,35 @@ final class CallScheduler {
 
     private CallObserver.Ending begin(Run run, Call call) {
         locked(() -> {
-            if (run.job.cancelled || stopped) {
+            long now = clock.getAsLong();
+            if (run.cancelled || run.job.cancelled || stopped || run.isOverdue(settings.slowAfter(), now)) {
                 throw new Run.Abandoned();
             }
-            if (slowRuns > 0 && runs.stream().anyMatch(other -> other.isStuckIn(call))) {
-                throw stuck(call);
+            if (threads.slow() > 0) {
+                runs.stream().filter(other -> other.isStuckIn(call)).forEach(other -> {
+                    if (other.batch != null && !hasTimedOut(other, now)) {
+                        throw new Run.Postponed();
+                    }
+                    throw stuck(call);
+                });
             }
-            run.begin(call, clock.getAsLong());
+            run.begin(call, now);
         });
         return failure -> {
             locked(() -> run.end(clock.getAsLong()));
             Thread.interrupted();
-            if (run.abandoned || run.job.cancelled) {
+            if (run.abandoned || run.cancelled) {
                 throw new Run.Abandoned();
             }
         };
+    }
+
+    private boolean hasTimedOut(Run run, long now) {
+        return settings.timeout().filter(limit -> run.exceeds(limit, now)).isPresent();
+    }
+
+    private void unexpected(Throwable cause) {
+        ConsumerLog.UNEXPECTED.limited(limiter, "", cause, settings.channel());
     }
 
     private CallTimeoutException stuck(Call call) {
@@ -236,17 +263,19 @@ final class CallScheduler {
 
     private void release(Run run, Job.Next next) {
         runs.remove(run);
+        run.reportTo(batches, clock.getAsLong());
         if (run.slow) {
-            slowRuns--;
-            countThreads();
+            threads.addSlow(-1);
         } else {
-            unload(run.job);
+            unload(run);
         }
         if (run.abandoned) {
             return;
         }
         CompletionStage<?> laneFree = next.laneFree();
-        if (laneFree != null) {
+        if (run.batch != null) {
+            run.batch.release(lanes);
+        } else if (laneFree != null) {
             laneFree.thenRun(() -> locked(() -> lanes.finish(run.job)));
         } else if (next.finish() != null) {
             lanes.finish(run.job);
@@ -254,14 +283,6 @@ final class CallScheduler {
             lanes.delay(run.job, clock.getAsLong() + next.retryNanos());
             watch.signal();
         }
-    }
-
-    private int wantedThreads() {
-        return concurrency + Math.min(slowRuns, settings.spareThreads());
-    }
-
-    private void countThreads() {
-        usableThreads = wantedThreads() - slowRuns;
     }
 
     private void announceCapacity() {
@@ -280,8 +301,7 @@ final class CallScheduler {
                 for (Run run : runs) {
                     changed |= inspect(run, now);
                 }
-                boolean complete = addThreads();
-                countThreads();
+                boolean complete = threads.fill(this::serve, this::unexpected);
                 long wait = lanes.advance(now);
                 if (!changed) {
                     watchdogIsIdle = runs.isEmpty() && complete;
@@ -306,8 +326,13 @@ final class CallScheduler {
                 .filter(limit -> run.exceeds(limit, now))
                 .ifPresent(limit ->
                         run.interrupt("it has exceeded '" + settings.key("timeout") + "' (" + limit + ")", now));
+        if (run.isOverdue(settings.slowAfter(), now)) {
+            run.interrupt("its batch has outlasted '" + settings.key("slow-after") + "'", now);
+        }
         boolean stuck = run.ignoresInterrupt(now);
-        if (stuck) {
+        if (stuck && run.batch != null) {
+            abort(run, run.batch);
+        } else if (stuck) {
             Call call = run.call().orElseThrow();
             run.abandoned = true;
             run.job.task.timedOut(call.consumer(), new Failure(call.method(), stuck(call)));
@@ -331,30 +356,37 @@ final class CallScheduler {
             return false;
         }
         run.slow = true;
-        slowRuns++;
-        countThreads();
-        unload(run.job);
-        if (slowRuns >= concurrency + settings.spareThreads()) {
-            ConsumerLog.NO_THREADS.limited(limiter, "", null, settings.channel(), slowRuns, settings.key("timeout"));
+        threads.addSlow(1);
+        unload(run);
+        if (threads.areAllSlow()) {
+            ConsumerLog.NO_THREADS.limited(
+                    limiter, "", null, settings.channel(), threads.slow(), settings.key("timeout"));
         }
         return true;
     }
 
-    /** Returns whether all threads that are wanted exist. */
-    private boolean addThreads() {
-        while (threads.size() < wantedThreads() && !contexts.isEmpty()) {
-            Executor context = contexts.remove();
-            try {
-                Thread thread = factory.newThread(() -> serve(context));
-                thread.start();
-                threads.add(thread);
-            } catch (RuntimeException | OutOfMemoryError e) {
-                contexts.add(context);
-                ConsumerLog.UNEXPECTED.limited(limiter, "", e, settings.channel());
-                return false;
-            }
+    /**
+     * Frees the events of a batch whose call hangs. They would only wait for its locks, so a job first rolls back its database
+     * transaction. If that cannot be done, they stay with the batch.
+     */
+    private void abort(Run run, JobBatch batch) {
+        if (run.aborting) {
+            return;
         }
-        return true;
+        run.aborting = true;
+        Optional<SharedTransaction> transaction =
+                run.call().flatMap(call -> call.outcome().shared());
+        lanes.add(new Job(run.job.source, run, observer -> {
+            if (transaction.filter(SharedTransaction::abort).isPresent()) {
+                locked(() -> {
+                    if (runs.contains(run)) {
+                        run.abandoned = true;
+                        batch.release(lanes);
+                    }
+                });
+            }
+            return Job.Next.finish(() -> {});
+        }));
     }
 
     /** No further call begins. */
@@ -369,7 +401,7 @@ final class CallScheduler {
     /** Lets running calls finish until a {@link System#nanoTime()}, and then interrupts them. */
     void join(long deadline) {
         List<Thread> remaining = new ArrayList<>();
-        locked(() -> remaining.addAll(threads));
+        locked(() -> remaining.addAll(threads.all()));
         try {
             for (Thread thread : remaining) {
                 TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());

@@ -21,6 +21,8 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
  */
 final class Calls {
 
+    private static final int DEADLOCK_REPEATS = 5;
+
     private final Dispatcher dispatcher;
     private final BooleanSupplier stopping;
     private final boolean repeats;
@@ -49,14 +51,24 @@ final class Calls {
 
     Optional<Failure> call(String channel, String consumer, Envelope event, CallObserver watch) {
         CallObserver observer = observed(watch);
-        Optional<Failure> failure =
-                dispatcher.deliver(channel, consumer, event, observer).map(this::blame);
+        Optional<Failure> failure = deliver(channel, consumer, event, observer);
         // Our database responds, but it may have just come back. A second call tells that from another one's outage.
         return failure.filter(first ->
                                 repeats && !Blame.isExcused(first.cause()) && Blame.isConnectionFailure(first.cause()))
                         .isPresent()
-                ? dispatcher.deliver(channel, consumer, event, observer).map(this::blame)
+                ? deliver(channel, consumer, event, observer)
                 : failure;
+    }
+
+    /** A batch locks the rows of many events in any order, so a single call can be the victim of a deadlock that is not its own. */
+    private Optional<Failure> deliver(String channel, String consumer, Envelope event, CallObserver observer) {
+        int left = repeats && dispatcher.settings(channel).batchSize() > 1 ? DEADLOCK_REPEATS : 0;
+        Optional<Failure> failure;
+        do {
+            failure = dispatcher.deliver(channel, consumer, event, observer);
+        } while (left-- > 0
+                && failure.filter(each -> Blame.isDeadlock(each.cause())).isPresent());
+        return failure.map(this::blame);
     }
 
     /** Treats the timeout of a call that has not returned like any other failure. */
@@ -84,7 +96,7 @@ final class Calls {
     }
 
     /** The scheduler's watch comes first, since it may refuse the call, and ends last, since it may unwind the thread. */
-    private CallObserver observed(CallObserver watch) {
+    CallObserver observed(CallObserver watch) {
         return call -> {
             CallObserver.Ending watched = watch.started(call);
             Deque<CallObserver.Ending> endings = new ArrayDeque<>();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,7 +70,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     /** A nack has stopped the connector, which delivers all unacked messages again after a restart. */
     private volatile boolean halted;
 
-    /** Without a concurrency or parking, the channel takes one event at a time, in the broker's order. */
+    /** Unless it reads ahead, the channel takes one event at a time, in the broker's order. */
     ChannelSubscriber(
             ConsumerSettings settings,
             RelayConfig.Retry retry,
@@ -83,9 +84,8 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
         this.consumers = consumers;
         this.stalls = new Stalls(settings, System::nanoTime);
         this.log = new RetryLog(settings, limiter);
-        this.source = scheduler.newSource();
-        this.window = new AckWindow(
-                settings.concurrency().isPresent() || settings.parks() ? MAX_UNACKED : 1, this::requestMore);
+        this.source = scheduler.newBatchSource();
+        this.window = new AckWindow(settings.readsAhead() ? MAX_UNACKED : 1, this::requestMore);
         source.onCapacity(this::requestMore);
     }
 
@@ -127,7 +127,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     }
 
     /**
-     * Keeps a second event ready for each thread. One caller at a time and no recursion, as Reactive Streams demands: who
+     * Keeps a second event or batch ready for each thread. One caller at a time and no recursion, as Reactive Streams demands: who
      * comes meanwhile leaves the work to the first.
      */
     private void requestMore() {
@@ -139,7 +139,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                     && !stopped
                     && !halted
                     && window.hasRoom()
-                    && source.capacity() > -settings.concurrency().orElse(1)
+                    && source.capacity() > -settings.eventsAtOnce()
                     && !requested.getAndSet(true)) {
                 try {
                     current.request(1);
@@ -210,6 +210,19 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
                     : Aggregates.of(event.metadata())
                             .<Object>map(aggregate -> aggregate)
                             .orElse(this);
+        }
+
+        @Override
+        public int batchable(int most) {
+            return event == null ? 0 : 1;
+        }
+
+        @Override
+        public Optional<Job.Share> join(int events) {
+            attempt = consumers.delivery().apply(requireNonNull(event));
+            return attempt.outstanding()
+                    .filter(each -> !halted && window.start(slot) && assignment.begin())
+                    .map(each -> new Job.Share(List.of(each), assignment::isRevoked, assignment::end));
         }
 
         /** A revocation waits for the run, and for the ack that follows it. */

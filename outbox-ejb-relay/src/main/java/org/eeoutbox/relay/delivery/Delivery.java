@@ -67,6 +67,13 @@ final class Delivery {
         }
     }
 
+    /** Call it once. */
+    Batches batches() {
+        return dispatcher.settings(channel).batchSize() > 1
+                ? new BatchDelivery(channel, dispatcher, calls, holds)
+                : Batches.NONE;
+    }
+
     Attempt received(Envelope event) {
         return new ToAll(event, null);
     }
@@ -206,7 +213,8 @@ final class Delivery {
             Supplier<OutboxMessage> copy =
                     () -> ParkedCopy.of(hold.channel(), event, purpose(consumer, event.metadata()));
             OutboxEvent original = row == null ? null : row.event();
-            Hold.Decision decision = hold.decide(event.metadata(), copy);
+            boolean clear = row != null && row.isClaimed() && hold.isClear(event.metadata(), row.queues());
+            Hold.Decision decision = clear ? Hold.Decision.CALL : hold.decide(event.metadata(), copy);
             if (decision == Hold.Decision.WAIT && waits < MAX_WAITS) {
                 return new Waiting(0);
             }
@@ -226,6 +234,10 @@ final class Delivery {
 
         /** A wait is also kept for an event that cannot be parked. */
         private Result parkFailed(Setback setback, Hold hold, Supplier<OutboxMessage> copy) {
+            if (row != null) {
+                Aggregates.ordering(event.metadata())
+                        .ifPresent(aggregate -> row.queues().forget(hold, aggregate));
+            }
             UUID id;
             try {
                 id = hold.parkFailed(RecordedFailure.addTo(copy.get(), setback), row == null ? null : row.event());
@@ -239,6 +251,11 @@ final class Delivery {
             ConsumerLog.PARKED.limited(
                     limiter, consumer, null, Call.idOf(event), channel, consumer, id, hold.channel());
             return new Done();
+        }
+
+        @Override
+        public Optional<Outstanding> outstanding() {
+            return Optional.of(new Outstanding(event, remaining, row));
         }
 
         @Override

@@ -54,8 +54,9 @@ public final class DeliveryEngine {
             ConsumerSettings settings = dispatcher.settings(channel);
             int concurrency =
                     settings.concurrency().orElse(dispatcher.isLocal(channel) ? defaults.localConcurrency() : 1);
-            CallScheduler scheduler = new CallScheduler(settings, concurrency, threads, System::nanoTime);
             Delivery delivery = new Delivery(channel, dispatcher, calls, parking, settings.parks(), this::parked);
+            CallScheduler scheduler =
+                    new CallScheduler(settings, concurrency, threads, System::nanoTime, delivery.batches());
             schedulers.put(channel, scheduler);
             deliveries.put(channel, delivery);
             if (dispatcher.isLocal(channel)) {
@@ -66,7 +67,8 @@ public final class DeliveryEngine {
                                 scheduler,
                                 parking,
                                 row -> delivery.local(row, defaults.source()),
-                                dispatcher::whyUnknown));
+                                dispatcher::whyUnknown,
+                                settings.parks() || settings.batchSize() > 1));
             }
             for (String consumer : settings.parks() ? dispatcher.consumers(channel) : List.<String>of()) {
                 String parked = Parking.channel(channel, consumer);

@@ -1,7 +1,10 @@
 package org.eeoutbox.relay.delivery;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -13,6 +16,7 @@ import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
@@ -65,11 +69,28 @@ final class Hold {
         return channel;
     }
 
+    /** Whether an event is known to have no queue to wait behind. */
+    boolean isClear(EventMetadata event, EmptyQueues queues) {
+        return Aggregates.ordering(event)
+                .map(aggregate -> queues.contains(this, aggregate))
+                .orElse(true);
+    }
+
+    Set<Aggregate> withoutQueue(Set<Aggregate> aggregates) {
+        return aggregates.isEmpty()
+                ? Set.of()
+                : parking.get().withoutQueue(aggregates.stream().map(this::key).collect(toSet())).stream()
+                        .map(key -> new Aggregate(key.type(), key.id()))
+                        .collect(toSet());
+    }
+
+    private AggregateKey key(Aggregate aggregate) {
+        return new AggregateKey(channel, aggregate.type(), aggregate.id());
+    }
+
     /** The copy is made only if there is a queue. */
     Decision decide(EventMetadata event, Supplier<OutboxMessage> copy) {
-        AggregateKey key = Aggregates.ordering(event)
-                .map(aggregate -> new AggregateKey(channel, aggregate.type(), aggregate.id()))
-                .orElse(null);
+        AggregateKey key = Aggregates.ordering(event).map(this::key).orElse(null);
         Parking.State state = key == null ? Parking.State.EMPTY : parking.get().state(key);
         if (key == null || state == Parking.State.EMPTY) {
             return Decision.CALL;

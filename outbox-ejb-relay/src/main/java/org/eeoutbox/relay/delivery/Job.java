@@ -1,6 +1,9 @@
 package org.eeoutbox.relay.delivery;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,25 @@ final class Job {
 
         /** A call is stuck and has failed. Another thread runs the task again for what remains to be done. Must not block. */
         default void timedOut(String consumer, Failure failure) {}
+
+        /** How many events it can add to a batch: its own, and later ones of its aggregate that have no job yet. Must not block. */
+        default int batchable(int most) {
+            return 0;
+        }
+
+        /** Adds so many, at most once and before the first run. Empty if it has to run singly after all. */
+        default Optional<Share> join(int events) {
+            return Optional.empty();
+        }
     }
+
+    /**
+     * A job's part of a batch.
+     *
+     * @param events the job's own comes first
+     * @param leave runs when the batch has ended, and after the job has finished if the batch has finished it
+     */
+    record Share(List<Outstanding> events, BooleanSupplier revoked, Runnable leave) {}
 
     /** What follows a run: an action that finishes the job, or else a retry. */
     record Next(@Nullable Runnable finish, @Nullable CompletionStage<?> laneFree, long retryNanos) {
@@ -47,9 +68,17 @@ final class Job {
     long dueAt;
     boolean cancelled;
 
+    /** It has been run, singly or in a batch. */
+    boolean tried;
+
     Job(CallScheduler.Source source, Object lane, Task task) {
         this.source = source;
         this.lane = lane;
         this.task = task;
+    }
+
+    /** A job that has been tried runs singly. */
+    int batchable(int most) {
+        return tried || cancelled ? 0 : task.batchable(most);
     }
 }

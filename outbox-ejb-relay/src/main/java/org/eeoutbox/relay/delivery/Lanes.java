@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -37,12 +38,41 @@ final class Lanes {
         return ready.poll();
     }
 
+    /** The first ready job that can join a batch. */
+    @Nullable
+    Job pollBatchable() {
+        for (Iterator<Job> jobs = ready.iterator(); jobs.hasNext(); ) {
+            Job job = jobs.next();
+            if (job.batchable(1) > 0) {
+                jobs.remove();
+                return job;
+            }
+        }
+        return null;
+    }
+
+    int ready() {
+        return ready.size();
+    }
+
+    /** The jobs of a lane, from its first. */
+    Iterable<Job> of(Job first) {
+        return requireNonNull(lanes.get(first.lane));
+    }
+
     /** Lets the next job of the lane run. */
     void finish(Job job) {
-        Queue<Job> lane = requireNonNull(lanes.get(job.lane));
-        lane.remove();
+        finish(job, 1);
+    }
+
+    /** Removes so many of a lane's jobs, or none, and lets the next run. */
+    void finish(Job first, int jobs) {
+        Queue<Job> lane = requireNonNull(lanes.get(first.lane));
+        for (int i = 0; i < jobs; i++) {
+            lane.remove();
+        }
         if (lane.isEmpty()) {
-            lanes.remove(job.lane);
+            lanes.remove(first.lane);
         } else {
             makeReady(lane.element());
         }

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.broker.SendAbortedException;
 
@@ -33,40 +35,75 @@ final class LocalDestination implements Destination {
     private final CallScheduler.Source source;
     private final Function<LocalRow, Attempt> delivery;
     private final Function<OutboxEvent, Optional<String>> whyUnknown;
+    private final boolean byClaim;
     private final Map<UUID, Sent> sends = new ConcurrentHashMap<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
+    /** Delivers each event on its own. */
     LocalDestination(
             String channel,
             CallScheduler scheduler,
             Supplier<Parking> store,
             Function<LocalRow, Attempt> delivery,
             Function<OutboxEvent, Optional<String>> whyUnknown) {
+        this(channel, scheduler, store, delivery, whyUnknown, false);
+    }
+
+    /** By claim, events can form batches, and share the question whether their aggregates have parked ones. */
+    LocalDestination(
+            String channel,
+            CallScheduler scheduler,
+            Supplier<Parking> store,
+            Function<LocalRow, Attempt> delivery,
+            Function<OutboxEvent, Optional<String>> whyUnknown,
+            boolean byClaim) {
         this.channel = channel;
         this.scheduler = scheduler;
-        this.source = scheduler.newSource();
+        this.source = byClaim ? scheduler.newBatchSource() : scheduler.newSource();
         this.store = store;
         this.delivery = delivery;
         this.whyUnknown = whyUnknown;
+        this.byClaim = byClaim;
+    }
+
+    @Override
+    public Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
+        return byClaim ? Optional.of(new LocalClaim(chains.get(), store, delivery, this::submit)) : Optional.empty();
+    }
+
+    CompletionStage<Void> send(OutboxEvent event) {
+        return submit(new LocalClaim.Link(new LocalRow(event, store), delivery));
     }
 
     /** The engine keeps each aggregate's order, so every event has a lane of its own. */
-    CompletionStage<Void> send(OutboxEvent event) {
+    private CompletionStage<Void> submit(LocalClaim.Link link) {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        LocalRow row = new LocalRow(event, store);
-        Sent sent = new Sent(source.submit(event.id(), new Task(delivery.apply(row), result)), row);
-        sends.put(event.id(), sent);
-        return result.whenComplete((acked, failure) -> sends.remove(event.id(), sent));
+        UUID id = link.row.event().id();
+        Sent sent = new Sent(source.submit(id, new Task(link, result)), link.row);
+        sends.put(id, sent);
+        return result.whenComplete((acked, failure) -> sends.remove(id, sent));
     }
 
     private final class Task implements Job.Task {
+        private final LocalClaim.Link link;
         private final Attempt attempt;
         private final CompletableFuture<Void> result;
 
-        Task(Attempt attempt, CompletableFuture<Void> result) {
-            this.attempt = attempt;
+        Task(LocalClaim.Link link, CompletableFuture<Void> result) {
+            this.link = link;
+            this.attempt = link.attempt();
             this.result = result;
+        }
+
+        @Override
+        public int batchable(int most) {
+            return link.batchable(most);
+        }
+
+        @Override
+        public Optional<Job.Share> join(int events) {
+            return Optional.of(new Job.Share(link.join(events), () -> false, () -> {}));
         }
 
         @Override

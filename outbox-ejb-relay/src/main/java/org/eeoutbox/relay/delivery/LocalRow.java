@@ -10,11 +10,26 @@ final class LocalRow {
 
     private final OutboxEvent event;
     private final Supplier<Parking> store;
+    private final EmptyQueues queues;
     private volatile boolean claimed = true;
 
     LocalRow(OutboxEvent event, Supplier<Parking> store) {
+        this(event, store, EmptyQueues.unknown());
+    }
+
+    /** The queues are those of the row's claim. */
+    LocalRow(OutboxEvent event, Supplier<Parking> store, EmptyQueues queues) {
         this.event = event;
         this.store = store;
+        this.queues = queues;
+    }
+
+    EmptyQueues queues() {
+        return queues;
+    }
+
+    boolean isClaimed() {
+        return claimed;
     }
 
     OutboxEvent event() {

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -9,7 +10,7 @@ import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of a job on one thread, and the clock of its current call. Guarded by the scheduler's lock. */
+/** One execution of a job or a batch on one thread, and the clock of its current call. Guarded by the scheduler's lock. */
 final class Run {
 
     /** How long an interrupted call gets to return before its event goes on without it. */
@@ -25,26 +26,76 @@ final class Run {
         }
     }
 
+    /** Unwinds a run that has to wait for its event's call in an abandoned batch. That is no failure. */
+    static final class Postponed extends Error {
+        private static final long serialVersionUID = 1L;
+
+        Postponed() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Of a batch, the first. */
     final Job job;
+
+    final @Nullable JobBatch batch;
     final Thread thread;
+
+    /** One of its jobs was cancelled. */
+    boolean cancelled;
+
+    /** Another thread has been told to roll back its batch. */
+    boolean aborting;
 
     /** One of its calls has been slow, so its thread no longer counts towards the concurrency. */
     boolean slow;
 
     boolean abandoned;
     private @Nullable Call call;
+    private final long takenAt;
+    private int calls;
     private long startedAt;
     private boolean interrupted;
     private long interruptedAt;
 
     Run(Job job, Thread thread, long now) {
+        this(job, null, thread, now);
+    }
+
+    Run(Job job, @Nullable JobBatch batch, Thread thread, long now) {
+        this.takenAt = now;
         this.startedAt = now;
         this.job = job;
+        this.batch = batch;
         this.thread = thread;
+    }
+
+    Job.Task task() {
+        return batch == null ? job.task : batch;
+    }
+
+    boolean has(Job other) {
+        return batch == null ? job.equals(other) : batch.jobs().anyMatch(other::equals);
+    }
+
+    /** The jobs that it has taken from the ready ones. */
+    List<Job> firsts() {
+        return batch == null ? List.of(job) : batch.firsts();
+    }
+
+    /** Whether it is a batch that has held its events for so long. */
+    boolean isOverdue(Duration limit, long now) {
+        return batch != null && now - takenAt >= limit.toNanos();
+    }
+
+    /** Tells how long its events have taken, unless it has made no call. */
+    void reportTo(Batches batches, long now) {
+        batches.observe(Math.min(calls, batch == null ? 1 : batch.events()), now - takenAt);
     }
 
     void begin(Call begun, long now) {
         call = begun;
+        calls++;
         startedAt = now;
         interrupted = false;
     }
@@ -88,7 +139,7 @@ final class Run {
     /** Whether this is a timed-out call of the same method with the same event, which must not be overtaken. */
     boolean isStuckIn(Call other) {
         return abandoned
-                && !job.cancelled
+                && (batch != null || !job.cancelled)
                 && call != null
                 && call.method().equals(other.method())
                 && call.eventId().equals(other.eventId())

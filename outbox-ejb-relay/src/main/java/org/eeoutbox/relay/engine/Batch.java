@@ -46,6 +46,9 @@ final class Batch {
     /** A moment before its claim's transaction began. */
     long openedAt;
 
+    /** Set if the destination takes the claim's sends itself, until the claim ends. */
+    Destination.Sends direct;
+
     /** When the claim ended, or its {@link Reservations} were last renewed. */
     long reservedAt;
 

@@ -1,8 +1,12 @@
 package org.eeoutbox.relay.engine;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +19,24 @@ public interface Destination {
 
     /** Takes every event at once, and may lose a send without an ack or nack. */
     Destination BROKER = new Destination() {};
+
+    /** Takes the place of the publisher for the events of one claim. Confined to the claim's worker. */
+    interface Sends {
+        /** As {@link Publisher#publish}. */
+        CompletionStage<Void> send(OutboxEvent event);
+
+        /** The claim is about to end, after which operators can change or remove any of its events. */
+        void claimEnds();
+    }
+
+    /**
+     * Shows it a whole claim before the first send, if it wants to see that.
+     *
+     * @param chains the events that may be sent, each list in its order
+     */
+    default Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
+        return Optional.empty();
+    }
 
     /** How many more events it can start now; 0 or less if none. Must not block. */
     default int capacity() {

@@ -34,7 +34,10 @@ final class Reservations {
 
     /** Call it before the claim's transaction ends, with a commit or without. */
     void claimEnds(Batch batch) {
-        if (destination.tracksSends()) {
+        if (batch.direct != null) {
+            batch.direct.claimEnds();
+            batch.direct = null;
+        } else if (destination.tracksSends()) {
             batch.sendsInFlight().forEach(send -> destination.claimEnds(send.event));
         }
     }

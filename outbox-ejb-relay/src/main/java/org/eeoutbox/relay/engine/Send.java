@@ -1,10 +1,13 @@
 package org.eeoutbox.relay.engine;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -56,6 +59,13 @@ final class Send implements BiConsumer<Void, Throwable> {
         this.mailbox = mailbox;
         this.clock = clock;
         STATE.lazySet(this, SendState.QUEUED);
+    }
+
+    /** Its event, and those of its successors. */
+    List<Claimed> chain() {
+        return Stream.iterate(this, Objects::nonNull, send -> send.successor)
+                .map(send -> send.claimed)
+                .toList();
     }
 
     SendState state() {

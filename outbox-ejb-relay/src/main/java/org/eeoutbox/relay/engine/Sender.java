@@ -80,6 +80,8 @@ final class Sender {
                 limit,
                 relay.failures(),
                 event -> new Send(event, batch, mailbox, clock));
+        batch.direct =
+                destination.open(() -> heads.stream().map(Send::chain).toList()).orElse(null);
         relay.listeners().claimed(batch.shard.id, events.size());
         if (!unknown.isEmpty()) {
             // An event cannot be postponed while it has predecessors in the claim.
@@ -206,16 +208,22 @@ final class Sender {
         }
         markSent(send, now);
         try {
-            CompletionStage<Void> answer = send.claimed.isReplay()
-                    ? relay.publisher().replay(send.event)
-                    : relay.publisher().publish(send.event);
-            answer.whenComplete(send);
+            publish(send).whenComplete(send);
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
             // Whatever a connector throws is a failed send: it must not end the worker.
             send.accept(null, e);
         }
+    }
+
+    private CompletionStage<Void> publish(Send send) {
+        if (send.batch.direct != null) {
+            return send.batch.direct.send(send.event);
+        }
+        return send.claimed.isReplay()
+                ? relay.publisher().replay(send.event)
+                : relay.publisher().publish(send.event);
     }
 
     /** Takes the answers that have come, sends their successors, and gives up on those that are overdue. */

@@ -83,7 +83,9 @@ public final class ConsumerMetrics implements CallObserver {
             own.callTime().accept(nanoClock.getAsLong() - start);
             if (failure == null) {
                 lastCallFailed.remove(call.consumer());
-                lag(call.event().metadata()).ifPresent(lag -> own.lag().accept(lag.toNanos()));
+                Runnable effect = () ->
+                        lag(call.event().metadata()).ifPresent(lag -> own.lag().accept(lag.toNanos()));
+                call.outcome().shared().ifPresentOrElse(batch -> batch.afterCommit(effect), effect);
             } else {
                 lastCallFailed.add(call.consumer());
             }

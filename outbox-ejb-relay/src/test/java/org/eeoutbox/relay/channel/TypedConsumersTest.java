@@ -41,6 +41,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.spi.AesGcmProtector;
@@ -210,8 +211,13 @@ class TypedConsumersTest {
         }
 
         @Override
-        public boolean resetTransaction() {
+        public boolean resetTransaction(boolean timeout) {
             return false;
+        }
+
+        @Override
+        public boolean share(java.util.function.Consumer<SharedTransaction> batch) {
+            throw new UnsupportedOperationException();
         }
     }
 

@@ -1,11 +1,15 @@
 package org.eeoutbox.jpa.capture;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
@@ -21,6 +25,7 @@ import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.ClaimedRow;
 import org.eeoutbox.jpa.store.ParkedQueue;
+import org.eeoutbox.jpa.store.ParkedQueues;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.SkippedCopies;
 import org.eeoutbox.jpa.store.Transitions;
@@ -51,6 +56,25 @@ public final class JdbcParking implements Parking {
     @Override
     public State state(AggregateKey key) {
         return read(sql -> queue(sql, key).state());
+    }
+
+    @Override
+    public Set<AggregateKey> withoutQueue(Set<AggregateKey> aggregates) {
+        return read(sql -> {
+            Set<AggregateKey> empty = new HashSet<>(aggregates);
+            for (List<AggregateKey> keys :
+                    aggregates.stream().collect(groupingBy(AggregateKey::type)).values()) {
+                String channel = keys.get(0).channel();
+                String type = keys.get(0).type();
+                ParkedQueues queues = new ParkedQueues(sql, channel, type, id -> PendingEvent.shard(type, id, shards));
+                List<String> ids = keys.stream().map(AggregateKey::id).toList();
+                for (int i = 0; i < ids.size(); i += ParkedQueues.MAX_IDS) {
+                    queues.mayExist(ids.subList(i, Math.min(ids.size(), i + ParkedQueues.MAX_IDS)))
+                            .forEach(id -> empty.remove(new AggregateKey(channel, type, id)));
+                }
+            }
+            return empty;
+        });
     }
 
     @Override

@@ -1,6 +1,13 @@
 package org.eeoutbox.jpa.dialect;
 
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 
@@ -13,6 +20,11 @@ public interface InboxDialect {
         public static final String COLUMNS = "consumer, source, aggregatetype, aggregateid";
         public static final String WHERE =
                 " WHERE consumer = ? AND source = ? AND aggregatetype = ? AND aggregateid = ?";
+
+        /** Batches lock their rows in this order, so that they cannot deadlock on them. */
+        public static final Comparator<SequenceKey> ORDER = Comparator.comparing(SequenceKey::source)
+                .thenComparing(SequenceKey::type)
+                .thenComparing(SequenceKey::id);
 
         /** The key's four parameters, followed by others. */
         public Object[] parameters(Object... more) {
@@ -37,5 +49,46 @@ public interface InboxDialect {
     default Receipt receiveAndAdvance(CallerSql sql, String eventId, SequenceKey key, long sequence) {
         boolean isNew = receive(sql, key.consumer(), eventId);
         return new Receipt(isNew, isNew ? advance(sql, key, sequence) : OptionalLong.empty());
+    }
+
+    /** {@link #receive} for a batch, in the given order. Returns whether all are new; if not, some may have been stored. */
+    default boolean receiveAll(CallerSql sql, String consumer, SortedSet<String> eventIds) {
+        return eventIds.stream().allMatch(id -> receive(sql, consumer, id));
+    }
+
+    /** {@link #advance} for a batch of one consumer, in the given order. New rows are missing from the result. */
+    default Map<SequenceKey, Long> advanceAll(CallerSql sql, SortedMap<SequenceKey, Long> sequences) {
+        Map<SequenceKey, Long> before = new HashMap<>();
+        sequences.forEach((key, sequence) -> advance(sql, key, sequence).ifPresent(last -> before.put(key, last)));
+        return before;
+    }
+
+    /** {@link #receiveAll} and, if all events are new, {@link #advanceAll}. Either part may be empty. */
+    default Optional<Map<SequenceKey, Long>> receiveAndAdvanceAll(
+            CallerSql sql, String consumer, SortedSet<String> eventIds, SortedMap<SequenceKey, Long> sequences) {
+        if (!eventIds.isEmpty() && !receiveAll(sql, consumer, eventIds)) {
+            return Optional.empty();
+        }
+        return Optional.of(sequences.isEmpty() ? Map.of() : advanceAll(sql, sequences));
+    }
+
+    /** Reads rows of {@link SequenceKey#COLUMNS} and {@code sequence_before}. */
+    static Map<SequenceKey, Long> sequencesBefore(List<Object[]> rows) {
+        Map<SequenceKey, Long> before = new HashMap<>();
+        for (Object[] row : rows) {
+            if (row[4] instanceof Number last) {
+                before.put(
+                        new SequenceKey((String) row[0], (String) row[1], (String) row[2], (String) row[3]),
+                        last.longValue());
+            }
+        }
+        return before;
+    }
+
+    /** Each key's four parameters and its sequence. */
+    static Object[] parameters(SortedMap<SequenceKey, Long> sequences) {
+        return sequences.entrySet().stream()
+                .flatMap(each -> Stream.of(each.getKey().parameters(each.getValue())))
+                .toArray();
     }
 }

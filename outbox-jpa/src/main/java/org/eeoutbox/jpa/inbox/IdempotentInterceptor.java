@@ -17,6 +17,7 @@ import org.eeoutbox.Inbox;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.spi.InboxCounts.Kind;
 
@@ -72,14 +73,32 @@ public class IdempotentInterceptor {
     private Object typed(InvocationContext call, CurrentDelivery delivery) throws Exception {
         CallOutcome outcome = delivery.outcome();
         try {
-            String consumer = IdempotentMethod.consumerOf(delivery.method());
-            inbox.process(identify(delivery, consumer), consumer, () -> outcome.requireCommittable(call.proceed()));
+            if (outcome.shared().isPresent()) {
+                inBatch(call, outcome, outcome.shared().get());
+            } else {
+                String consumer = IdempotentMethod.consumerOf(delivery.method());
+                inbox.process(identify(delivery, consumer), consumer, () -> outcome.requireCommittable(call.proceed()));
+            }
             outcome.leaveInbox(null);
         } catch (Exception | Error e) {
             outcome.leaveInbox(e);
             throw e;
         }
         return delivery.method().getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
+    }
+
+    /** The batch has stored the id, for which another transaction would wait for ever. No interceptor can undo a failure. */
+    private static void inBatch(InvocationContext call, CallOutcome outcome, SharedTransaction batch) throws Exception {
+        if (!batch.isCurrent()) {
+            outcome.fail(new SharedTransaction.Suspended());
+        } else if (outcome.enterMethod()) {
+            try {
+                outcome.requireCommittable(call.proceed());
+            } catch (Exception | Error e) {
+                outcome.fail(e);
+                throw e;
+            }
+        }
     }
 
     private ReceivedEvent identify(CurrentDelivery delivery, String consumer) {

@@ -6,12 +6,14 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
@@ -28,6 +30,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     private final TransactionalInbox inbox;
     private final Deliveries deliveries;
     private final ThreadTransaction transaction;
+    private final BatchTransactions batches;
     private final FiredTypes fired;
     private final Schema schema;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
@@ -38,8 +41,10 @@ public class InboxConsumerSupport implements ConsumerSupport {
             TransactionalInbox inbox,
             Deliveries deliveries,
             ThreadTransaction transaction,
+            BatchTransactions batches,
             FiredTypes fired,
             Schema schema) {
+        this.batches = batches;
         this.fired = fired;
         this.schema = schema;
         this.transaction = transaction;
@@ -91,8 +96,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public boolean resetTransaction() {
-        return transaction.reset();
+    public boolean resetTransaction(boolean timeout) {
+        return (timeout || transaction.exists()) && transaction.reset();
+    }
+
+    @Override
+    public boolean share(Consumer<SharedTransaction> batch) {
+        return batches.run(batch);
     }
 
     @Override

@@ -2,8 +2,12 @@ package org.eeoutbox.jpa.inbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
@@ -24,22 +28,63 @@ final class InboxKeys {
 
     private static final long MARKED = 1;
 
+    /** An event of a batch. It has a position if its order is checked, and its id is stored only if it is taken. */
+    record Member(ReceivedEvent event, Optional<Position> position, boolean taken) {}
+
     private InboxKeys() {}
 
     /** Records a delivery, and checks its order if a position is given. */
     static Arrival receive(InboxTable table, ReceivedEvent event, Optional<Position> position) {
-        ReceivedEvent key = event;
-        if (event.idScope().isPresent() && isKeyedBySource(table, event)) {
-            key = ReceivedEvent.of(event.id()
-                    + '@'
-                    + UUID.nameUUIDFromBytes(event.idScope().get().getBytes(UTF_8)));
-        }
+        ReceivedEvent key =
+                event.idScope().isPresent() && isKeyedBySource(table, event) ? ReceivedEvent.of(scoped(event)) : event;
         return position.isPresent() ? table.receive(key, position.get()) : table.receive(key);
+    }
+
+    /**
+     * Records a batch as {@link #receive} would each of its events, provided that all are new. Returns the arrival of each;
+     * otherwise nothing, and the transaction has to roll back.
+     */
+    static Optional<List<Arrival>> receiveAll(InboxTable table, List<Member> events) {
+        List<String> ids = new ArrayList<>();
+        List<Position> positions = new ArrayList<>();
+        events.forEach(each -> each.position().ifPresent(positions::add));
+        for (Member each : events) {
+            if (each.taken()) {
+                ids.add(each.event().id());
+                if (each.event().idScope().isPresent()) {
+                    ids.add(scoped(each.event()));
+                    positions.add(marker(each.event()));
+                }
+            }
+        }
+        SortedSet<String> distinct = new TreeSet<>(ids);
+        if (distinct.size() < ids.size()) {
+            return Optional.empty();
+        }
+        return table.receiveAll(distinct, positions).map(List::iterator).map(before -> {
+            List<Arrival> arrivals = new ArrayList<>();
+            for (Member each : events) {
+                arrivals.add(each.position()
+                        .map(position -> Arrival.ofNew(position, before.next()))
+                        .orElse(Arrival.IN_ORDER));
+            }
+            return arrivals;
+        });
+    }
+
+    private static String scoped(ReceivedEvent event) {
+        return event.id()
+                + '@'
+                + UUID.nameUUIDFromBytes(event.idScope().orElseThrow().getBytes(UTF_8));
+    }
+
+    private static Position marker(ReceivedEvent event) {
+        return new Position("keyed by source", "", event.id(), MARKED, OptionalLong.empty());
     }
 
     /** Advancing to 0 reads the marker under a lock; a plain query might see an older snapshot. */
     private static boolean isKeyedBySource(InboxTable table, ReceivedEvent event) {
-        Position marker = new Position("keyed by source", "", event.id(), MARKED, OptionalLong.empty());
+        Position marker = marker(event);
         return !table.receive(event, marker).isDuplicate()
                 || table.advance(marker, 0).orElse(0) == MARKED;
     }

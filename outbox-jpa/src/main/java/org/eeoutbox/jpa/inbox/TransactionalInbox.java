@@ -111,7 +111,7 @@ public class TransactionalInbox implements Inbox {
                 }));
     }
 
-    private void report(ReceivedEvent event, String consumer, Arrival arrival) {
+    void report(ReceivedEvent event, String consumer, Arrival arrival) {
         if (settings.order(consumer).expects(arrival)) {
             deliveries.add(consumer, Kind.GAP);
         } else {
@@ -152,7 +152,7 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private InboxTable table(String consumer) {
+    InboxTable table(String consumer) {
         return new InboxTable(TransactionSql.early(em), schema, consumer);
     }
 

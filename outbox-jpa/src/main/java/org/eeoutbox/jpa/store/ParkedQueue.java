@@ -33,6 +33,12 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
     private static final String ORDERED = "sequence IS NOT NULL";
     private static final String COUNTER = " FROM outbox_aggregate WHERE " + AGGREGATE;
 
+    /**
+     * The first condition is that of outbox_event_parked. CONCAT rules out the claim's index, which the planner prefers while
+     * its statistics do not know the channel's backlog.
+     */
+    static final String BY_INDEX = "channel LIKE '%@%' AND CONCAT(channel, '') = ?";
+
     private record Copy(long position, long sequence, EventOrder order) {}
 
     /** Ordered events that wait are always behind a block, so outbox_waiting need not be read. */
@@ -117,16 +123,15 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
 
     /** A name that was cut to length may have lost the separator, by which the index knows a consumer's channel. */
     private boolean isIndexed() throws SQLException {
-        return key.channel().indexOf(Parking.SEPARATOR) >= 0 && sql.syntax().indexesParkedCopies(sql);
+        return isIndexed(sql, key.channel());
     }
 
-    /**
-     * The first condition is that of outbox_event_parked. CONCAT rules out the claim's index, which the planner prefers while
-     * its statistics do not know the channel's backlog.
-     */
+    static boolean isIndexed(Sql sql, String channel) throws SQLException {
+        return channel.indexOf(Parking.SEPARATOR) >= 0 && sql.syntax().indexesParkedCopies(sql);
+    }
+
     private Where pending(boolean indexed, String condition) {
-        String path =
-                indexed ? "channel LIKE '%@%' AND CONCAT(channel, '') = ?" : "shard = " + shard + " AND channel = ?";
+        String path = indexed ? BY_INDEX : "shard = " + shard + " AND channel = ?";
         return new Where(
                 "outbox_event WHERE " + path + " AND aggregatetype = ? AND aggregateid = ? AND " + condition,
                 aggregate());
@@ -170,7 +175,7 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return copies.stream().map(Copy::order).toList();
     }
 
-    private static Where join(String separator, Where... parts) {
+    static Where join(String separator, Where... parts) {
         return new Where(
                 Stream.of(parts).map(Where::text).collect(Collectors.joining(separator)),
                 Stream.of(parts).<Object>flatMap(part -> part.values().stream()).toList());

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A typed consumer gets the state that was published, or the delivery fails. */
 public class JsonReadingTest {
 
-    private static final InboxConsumerSupport SUPPORT = new InboxConsumerSupport(null, null, null, null, null);
+    private static final InboxConsumerSupport SUPPORT = new InboxConsumerSupport(null, null, null, null, null, null);
 
     public static class Money {
         private BigDecimal amount;

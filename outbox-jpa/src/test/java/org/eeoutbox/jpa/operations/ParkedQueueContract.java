@@ -8,9 +8,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
@@ -175,6 +178,12 @@ abstract class ParkedQueueContract extends ParkingContract {
         try {
             tables.execute("DELETE FROM outbox_aggregate");
             assertThat(parking.state(HELD)).isEqualTo(State.DRAINING);
+            Set<AggregateKey> others = IntStream.range(0, 1_100)
+                    .mapToObj(i -> new AggregateKey(BILLING, i == 0 ? "customer" : "order", i == 0 ? ID : "other" + i))
+                    .collect(Collectors.toSet());
+            Set<AggregateKey> all = new HashSet<>(others);
+            all.add(HELD);
+            assertThat(parking.withoutQueue(all)).isEqualTo(others);
         } finally {
             tables.update("UPDATE outbox_schema SET applied_at = ? WHERE version = -2", Instant.EPOCH);
         }

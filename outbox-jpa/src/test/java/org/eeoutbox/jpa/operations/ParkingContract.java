@@ -278,7 +278,10 @@ abstract class ParkingContract extends ReservationContract {
     }
 
     private boolean holds(AggregateKey key) {
-        return parking.state(key) != Parking.State.EMPTY;
+        boolean holds = parking.state(key) != Parking.State.EMPTY;
+        AggregateKey other = new AggregateKey(key.channel(), key.type(), "never parked");
+        assertThat(parking.withoutQueue(Set.of(key, other))).isEqualTo(holds ? Set.of(other) : Set.of(key, other));
+        return holds;
     }
 
     private Map<String, String> firstHeaders() {

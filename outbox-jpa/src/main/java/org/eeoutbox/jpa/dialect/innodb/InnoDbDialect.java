@@ -12,6 +12,7 @@ import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TimeZone;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -130,6 +131,15 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public boolean receive(CallerSql sql, String consumer, String eventId) {
         return sql.update("INSERT IGNORE INTO outbox_inbox (consumer, event_id) VALUES (?, ?)", consumer, eventId) > 0;
+    }
+
+    @Override
+    public boolean receiveAll(CallerSql sql, String consumer, SortedSet<String> eventIds) {
+        return eventIds.size()
+                == sql.update(
+                        "INSERT IGNORE INTO outbox_inbox (consumer, event_id) VALUES "
+                                + Sql.repeat("(?, ?)", eventIds.size()),
+                        eventIds.stream().flatMap(id -> Stream.of(consumer, id)).toArray());
     }
 
     @Override

@@ -1,0 +1,69 @@
+package org.eeoutbox.internal.consumer;
+
+import java.util.List;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.NullMarked;
+
+/** The JTA transaction of a batch: one consumer's calls for several events. Confined to its thread, except for {@link #abort}. */
+@NullMarked
+public interface SharedTransaction {
+
+    /**
+     * An event of the batch.
+     *
+     * @param event its attributes
+     * @param taken whether the consumer is called; otherwise only its order check passes the event
+     */
+    record Entry(EventMetadata event, boolean taken) {}
+
+    /** A call has suspended the shared transaction, as {@code REQUIRES_NEW} does. Its method has not run. */
+    final class Suspended extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** Has no stack trace. */
+        public Suspended() {
+            super("The consumer does not join the transaction of its batch.", null, false, false);
+        }
+    }
+
+    /**
+     * Stores the events in the inbox, before any call.
+     *
+     * @param consumer the name in {@code @Idempotent}
+     * @param events each aggregate's in the order of their calls
+     * @return {@code false} if one is a duplicate or is rejected, in which case the transaction will roll back
+     */
+    boolean receive(String consumer, List<Entry> events);
+
+    /**
+     * Finds out whether a method is about to run in this transaction.
+     *
+     * @return whether it is the thread's
+     */
+    boolean isCurrent();
+
+    /** Flushes and clears the persistence context, so that the next call starts as a single one would. Throws if it cannot commit. */
+    void endCall();
+
+    /**
+     * Suspends the transaction for some work.
+     *
+     * @param work what must not use the transaction's connection
+     */
+    void outside(Runnable work);
+
+    /**
+     * Defers an action, which is dropped if the transaction rolls back.
+     *
+     * @param action must not throw
+     */
+    void afterCommit(Runnable action);
+
+    /**
+     * Rolls back the database's transaction from another thread, while a call hangs. The JTA transaction can then only roll
+     * back too. Blocks while the call runs a statement.
+     *
+     * @return whether this has released the locks
+     */
+    boolean abort();
+}

@@ -1,0 +1,98 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.relay.consumer.Dispatcher.Selection;
+
+/** One consumer's calls for several events, in one transaction. Used once, by one thread. */
+public final class ConsumerBatch {
+
+    /** How a batch has ended. */
+    public sealed interface Result {}
+
+    /** All events have had their effect. */
+    public record Committed() implements Result {}
+
+    /** The inbox has found a duplicate, or an event out of order. No call was made. */
+    public record Refused() implements Result {}
+
+    /** No event has had an effect in the database. The cause may quote a payload. */
+    public record RolledBack(Throwable cause) implements Result {}
+
+    private record Member(Selection selection, CallObserver observer) {}
+
+    /** Carries any failure of a call out of the transaction. */
+    private static final class CallFailed extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        CallFailed() {
+            super(null, null, false, false);
+        }
+    }
+
+    private final Dispatcher dispatcher;
+    private final Invoker invoker;
+    private final String channel;
+    private final String consumer;
+    private final List<Member> members = new ArrayList<>();
+    private Optional<Throwable> failure = Optional.empty();
+
+    ConsumerBatch(Dispatcher dispatcher, Invoker invoker, String channel, String consumer) {
+        this.dispatcher = dispatcher;
+        this.invoker = invoker;
+        this.channel = channel;
+        this.consumer = consumer;
+    }
+
+    /** Adds an event, unless it has to be delivered singly. Its call passes through the observer. */
+    public boolean add(Envelope event, CallObserver observer) {
+        try {
+            Selection selection = dispatcher.select(channel, consumer, event);
+            return selection.methods().size() <= 1 && members.add(new Member(selection, observer));
+        } catch (RuntimeException unreadable) {
+            return false; // Its single delivery fails with the cause.
+        }
+    }
+
+    /** Calls the consumer in the order of {@link #add}, up to the first failure. An observer's {@code Error} is thrown on. */
+    public Result run() {
+        try {
+            return dispatcher.support().share(this::callAll) ? new Committed() : new Refused();
+        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
+            dispatcher.support().resetTransaction(true);
+            return new RolledBack(failure.orElse(e));
+        }
+    }
+
+    private void callAll(SharedTransaction transaction) {
+        List<SharedTransaction.Entry> entries = members.stream()
+                .map(Member::selection)
+                .map(each -> new SharedTransaction.Entry(
+                        each.event().metadata(), !each.methods().isEmpty()))
+                .toList();
+        if (invoker.inRequest(() -> transaction.receive(consumer, entries))) {
+            members.forEach(member -> call(member, transaction));
+        }
+    }
+
+    private void call(Member member, SharedTransaction transaction) {
+        member.selection().methods().forEach((target, choice) -> {
+            CallOutcome outcome = new CallOutcome(target.consumer().method());
+            outcome.join(transaction);
+            Call call = new Call(
+                    channel,
+                    consumer,
+                    target.traits().name(),
+                    member.selection().eventFor(choice),
+                    outcome);
+            failure = invoker.call(target, choice, call, member.observer());
+            if (failure.isPresent()) {
+                throw new CallFailed();
+            }
+        });
+    }
+}

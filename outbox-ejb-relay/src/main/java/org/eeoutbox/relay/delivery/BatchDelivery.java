@@ -1,0 +1,143 @@
+package org.eeoutbox.relay.delivery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerBatch;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.engine.FailureText;
+import org.eeoutbox.relay.engine.RedactedException;
+
+/** Takes a batch through the consumers of one channel that can share a transaction, each in a transaction of its own. Thread-safe. */
+final class BatchDelivery implements Batches {
+
+    private final String channel;
+    private final ConsumerSettings settings;
+    private final Dispatcher dispatcher;
+    private final Calls calls;
+    private final Map<String, Hold> holds;
+    private final BatchSize size;
+    private final Set<String> consumers;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    /** The holds are by consumer, and empty unless the channel parks. */
+    BatchDelivery(String channel, Dispatcher dispatcher, Calls calls, Map<String, Hold> holds) {
+        this.channel = channel;
+        this.settings = dispatcher.settings(channel);
+        this.dispatcher = dispatcher;
+        this.calls = calls;
+        this.holds = holds;
+        this.size = new BatchSize(settings.batchSize(), settings.slowAfter(), System::nanoTime);
+        this.consumers = new CopyOnWriteArraySet<>(dispatcher.consumers(channel));
+        consumers.forEach(
+                consumer -> dispatcher.whyNoBatches(channel, consumer).ifPresent(reason -> exclude(consumer, reason)));
+    }
+
+    private void exclude(String consumer, String reason) {
+        if (consumers.remove(consumer)) {
+            ConsumerLog.NO_BATCHES.log(null, consumer, settings.key("batch-size"), reason);
+        }
+    }
+
+    @Override
+    public int size() {
+        return consumers.isEmpty() ? 1 : size.get();
+    }
+
+    @Override
+    public void observe(int events, long nanos) {
+        size.observe(events, nanos);
+    }
+
+    @Override
+    public boolean deliver(List<List<Member>> lanes, CallObserver watch) {
+        EmptyQueues queues = new EmptyQueues(() -> lanes.stream()
+                .flatMap(List::stream)
+                .flatMap(member -> Aggregates.ordering(member.event().event().metadata()).stream())
+                .collect(Collectors.toSet()));
+        boolean complete = true;
+        for (String consumer : consumers) {
+            complete &= deliver(consumer, lanes, queues, calls.observed(watch));
+        }
+        return complete;
+    }
+
+    private boolean deliver(String consumer, List<List<Member>> lanes, EmptyQueues queues, CallObserver observer) {
+        ConsumerBatch batch = dispatcher.newBatch(channel, consumer);
+        List<Outstanding> added = new ArrayList<>();
+        for (List<Member> lane : lanes) {
+            for (Member member : lane) {
+                Outstanding event = member.event();
+                if (!mayJoin(event, consumer, queues)
+                        || !batch.add(event.event(), guard(member, added.isEmpty(), observer))) {
+                    break; // Its successors must not pass it.
+                }
+                added.add(event);
+            }
+        }
+        if (added.isEmpty()) {
+            return true;
+        }
+        ConsumerBatch.Result result = batch.run();
+        if (result instanceof ConsumerBatch.RolledBack rolledBack) {
+            report(consumer, added.size(), rolledBack.cause());
+        } else if (result instanceof ConsumerBatch.Committed) {
+            added.forEach(event -> event.consumers().remove(consumer));
+        }
+        return result instanceof ConsumerBatch.Committed;
+    }
+
+    private boolean mayJoin(Outstanding event, String consumer, EmptyQueues ofBatch) {
+        LocalRow row = event.row();
+        if (row != null && !row.isClaimed()) {
+            return false;
+        }
+        Hold hold = holds.get(consumer);
+        try {
+            return hold == null || hold.isClear(event.event().metadata(), row == null ? ofBatch : row.queues());
+        } catch (RuntimeException e) {
+            return false; // Its single delivery asks again.
+        }
+    }
+
+    /**
+     * Once a row's claim has ended, its check takes a second connection. Only a batch that began during the claim may wait for
+     * one, because the claim has freed one for it: batches that all hold one and want another would exhaust the pool.
+     */
+    private static CallObserver guard(Member member, boolean first, CallObserver observer) {
+        return call -> {
+            LocalRow row = member.event().row();
+            if (member.revoked().getAsBoolean() || (first && row != null && !row.isClaimed())) {
+                throw new Run.Abandoned();
+            }
+            if (row != null && !row.isClaimed()) {
+                call.outcome().shared().orElseThrow().outside(row::requireUnchanged);
+            }
+            return observer.started(call);
+        };
+    }
+
+    /** Names only classes. An event that is at fault fails again alone, and is then logged in full. */
+    private void report(String consumer, int events, Throwable cause) {
+        if (Causes.of(cause).map(RedactedException::original).anyMatch(SharedTransaction.Suspended.class::isInstance)) {
+            exclude(consumer, "its method does not join the caller's transaction");
+        } else if (Blame.isDeadlock(cause)) {
+            size.pause();
+            ConsumerLog.BATCH_DEADLOCK.limited(limiter, "", null, consumer, channel, settings.key("concurrency"));
+        } else {
+            ConsumerLog.BATCH_FAILED.limited(
+                    limiter,
+                    consumer,
+                    () -> List.of(events, channel, consumer, FailureText.classes(RedactedException.original(cause))));
+        }
+    }
+}

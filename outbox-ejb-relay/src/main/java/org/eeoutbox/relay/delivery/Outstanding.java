@@ -1,0 +1,19 @@
+package org.eeoutbox.relay.delivery;
+
+import java.util.Set;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is left of an event's delivery, as a batch sees it.
+ *
+ * @param consumers those that have yet to get the event; a batch removes its own after the commit
+ * @param row null for a broker's message
+ */
+record Outstanding(
+        Envelope event, Set<String> consumers, @Nullable LocalRow row) {
+
+    boolean isDone() {
+        return consumers.isEmpty();
+    }
+}

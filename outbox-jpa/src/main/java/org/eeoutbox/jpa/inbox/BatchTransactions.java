@@ -1,0 +1,185 @@
+package org.eeoutbox.jpa.inbox;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.jpa.inbox.InboxKeys.Member;
+import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.spi.InboxCounts.Kind;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the transactions of batches. A batch is all or nothing: its ids are stored first, and the application cannot delete any. */
+@NullMarked
+@ApplicationScoped
+@SuppressWarnings("NullAway.Init")
+public class BatchTransactions {
+
+    @Inject
+    private HostModule host;
+
+    @Inject
+    private OwnTransaction ownTransaction;
+
+    @Inject
+    private TransactionalInbox inbox;
+
+    @Inject
+    private InboxSettings settings;
+
+    @Inject
+    private Deliveries deliveries;
+
+    /** For CDI. */
+    protected BatchTransactions() {}
+
+    /** See {@link org.eeoutbox.internal.consumer.ConsumerSupport#share}. */
+    boolean run(Consumer<SharedTransaction> batch) {
+        Shared shared = new Shared(host.registry(), host.entityManager());
+        try {
+            ownTransaction.call(() -> shared.run(batch));
+        } catch (Exception e) {
+            if (!shared.refused) {
+                throw e;
+            }
+        }
+        if (!shared.committed && !shared.refused) {
+            throw cannotCommit();
+        }
+        if (shared.committed) {
+            shared.afterCommit.forEach(Runnable::run);
+        }
+        return shared.committed;
+    }
+
+    private static OutboxTransactionRequiredException cannotCommit() {
+        return new OutboxTransactionRequiredException(
+                "The transaction of a batch was marked for rollback, or has timed out.");
+    }
+
+    private final class Shared implements SharedTransaction, Synchronization {
+        private final TransactionSynchronizationRegistry registry;
+        private final EntityManager em;
+        private final BatchConnection connection = new BatchConnection();
+        private final List<Runnable> afterCommit = new ArrayList<>();
+        private boolean refused;
+        private volatile boolean committed;
+
+        Shared(TransactionSynchronizationRegistry registry, EntityManager em) {
+            this.registry = registry;
+            this.em = em;
+        }
+
+        /** Marks the transaction itself, since Payara would commit after an {@code Error}. */
+        boolean run(Consumer<SharedTransaction> batch) {
+            boolean complete = false;
+            try {
+                registry.putResource(SharedTransaction.class, this);
+                registry.registerInterposedSynchronization(this);
+                batch.accept(this);
+                complete = !refused;
+            } finally {
+                complete &= connection.release();
+                if (!complete && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+                    registry.setRollbackOnly();
+                }
+            }
+            return complete;
+        }
+
+        @Override
+        public boolean receive(String consumer, List<Entry> events) {
+            OrderPolicy policy = settings.order(consumer);
+            List<Member> members = new ArrayList<>();
+            for (Entry entry : events) {
+                ReceivedEvent event = Headers.read(entry.event()).orElse(null);
+                if (event != null) {
+                    members.add(new Member(
+                            event, event.position().filter(each -> policy != OrderPolicy.IGNORE), entry.taken()));
+                } else if (entry.taken()) {
+                    return refuse();
+                }
+            }
+            List<Arrival> arrivals =
+                    InboxKeys.receiveAll(inbox.table(consumer), members).orElse(null);
+            if (arrivals == null) {
+                return refuse();
+            }
+            for (int i = 0; i < members.size(); i++) {
+                Member member = members.get(i);
+                Arrival arrival = arrivals.get(i);
+                if (member.taken() || arrival == Arrival.GAP) {
+                    if (policy.rejects(arrival)) {
+                        return refuse();
+                    }
+                    afterCommit(() -> count(consumer, member, arrival));
+                }
+            }
+            connection.find(em);
+            return true;
+        }
+
+        private boolean refuse() {
+            refused = true;
+            return false;
+        }
+
+        private void count(String consumer, Member member, Arrival arrival) {
+            inbox.report(member.event(), consumer, arrival);
+            if (member.taken()) {
+                deliveries.add(consumer, Kind.PROCESSED);
+            }
+        }
+
+        @Override
+        public boolean isCurrent() {
+            return registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION
+                    && equals(registry.getResource(SharedTransaction.class));
+        }
+
+        @Override
+        public void endCall() {
+            if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
+                throw cannotCommit();
+            }
+            em.flush();
+            em.clear();
+        }
+
+        @Override
+        public void outside(Runnable work) {
+            ownTransaction.apart(() -> {
+                work.run();
+                return true;
+            });
+        }
+
+        @Override
+        public void afterCommit(Runnable action) {
+            afterCommit.add(action);
+        }
+
+        @Override
+        public boolean abort() {
+            return connection.rollBack();
+        }
+
+        @Override
+        public void beforeCompletion() {}
+
+        /** After a timeout, WildFly calls this on another thread, and then returns the connection to the pool. */
+        @Override
+        public void afterCompletion(int status) {
+            connection.release();
+            committed = status == Status.STATUS_COMMITTED;
+        }
+    }
+}
