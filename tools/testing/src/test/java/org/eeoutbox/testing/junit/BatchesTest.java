@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
             "outbox.attempts.max=1",
             "mp.messaging.incoming.parking.connector=smallrye-kafka",
             "mp.messaging.incoming.slow.connector=smallrye-kafka",
+            "mp.messaging.incoming.timed.connector=smallrye-kafka",
             "mp.messaging.incoming.mixed.connector=smallrye-kafka",
             "outbox.consumer.payments.batch-size=5",
             "outbox.consumer.payments.on-failure=skip",
@@ -51,6 +52,10 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.slow.batch-size=5",
             "outbox.consumer.slow.on-failure=skip",
             "outbox.consumer.slow.slow-after=1s",
+            "outbox.consumer.timed.batch-size=5",
+            "outbox.consumer.timed.on-failure=skip",
+            "outbox.consumer.timed.slow-after=1h",
+            "outbox.consumer.timed.timeout=2s",
             "outbox.consumer.mixed.batch-size=5",
             "outbox.consumer.mixed.on-failure=skip",
             "outbox.consumer.mixed.slow-after=1h",
@@ -235,6 +240,17 @@ public class BatchesTest {
             Effects.add("late");
         });
         assertThat(Effects.all()).containsOnlyOnce("late");
+    }
+
+    @Test
+    void onlyTheCallThatExceedsTheTimeoutCountsAnAttempt() {
+        deliver("payments", "warm1 warm2");
+        SCRIPTS.put("a2", books -> gate.acquireUninterruptibly());
+
+        deliver("timed", "a1 a2 a3 b1");
+
+        assertThat(Effects.all()).containsExactlyInAnyOrder("warm1", "warm2", "a1", "a3", "b1");
+        assertThat(CALLS).containsOnlyOnce("a2");
     }
 
     private void assertNeighboursPass(Ledger.Script hanging) {

@@ -158,6 +158,12 @@ public final class Ledger {
             books.book(event.name());
         }
 
+        @Incoming("timed")
+        @Idempotent("timed")
+        public void timed(Paid event) throws Exception {
+            books.book(event.name());
+        }
+
         @Incoming("mixed")
         @Idempotent("shared")
         @Transactional
