@@ -200,11 +200,12 @@ public class BatchesTest {
 
     @Test
     void consumersThatCannotShareATransactionGetTheirEventsSingly() {
+        SCRIPTS.put("apart-a3", BatchesTest::fail);
+
         deliver("mixed", "a1 a2 a3");
 
         assertThat(transactions())
-                .containsExactlyInAnyOrder(
-                        "a1 a2 a3", "apart-a1", "apart-a2", "apart-a3", "plain-a1", "plain-a2", "plain-a3");
+                .containsExactlyInAnyOrder("a1 a2 a3", "apart-a1", "apart-a2", "plain-a1", "plain-a2", "plain-a3");
         assertThat(CALLS).doesNotHaveDuplicates();
     }
 
