@@ -3,6 +3,7 @@ package org.eeoutbox.relay.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.junit.jupiter.api.Test;
@@ -49,13 +52,15 @@ class ConsumerMetricsTest {
             now::get,
             () -> Instant.EPOCH.plusSeconds(3));
 
+    private final CallOutcome outcome = new CallOutcome(null);
+
     private void call(Throwable failure) {
         call(Map.of("time", Instant.EPOCH.toString()), failure);
     }
 
     private void call(Map<String, String> attributes, Throwable failure) {
         Envelope event = new Envelope(EventMetadata.of(attributes, Map.of()), null);
-        var ending = metrics.started(new Call("orders", "billing", "Billing.on", event, null));
+        var ending = metrics.started(new Call("orders", "billing", "Billing.on", event, outcome));
         now.addAndGet(7);
         ending.ended(failure);
     }
@@ -69,6 +74,21 @@ class ConsumerMetricsTest {
         assertThat(metrics.isFailing("billing")).isFalse();
         assertThat(recorded)
                 .isEqualTo(Map.of(Metric.CALL_TIME, List.of(7L, 7L), Metric.CONSUMER_LAG, List.of(3_000_000_000L)));
+    }
+
+    @Test
+    void aCallOfABatchGivesItsLagWithTheCommit() {
+        List<Runnable> afterCommit = new ArrayList<>();
+        outcome.join((SharedTransaction) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {SharedTransaction.class},
+                (self, method, arguments) -> afterCommit.add((Runnable) arguments[0])));
+        call(null);
+        assertThat(recorded.getOrDefault(Metric.CONSUMER_LAG, List.of())).isEmpty();
+
+        afterCommit.forEach(Runnable::run);
+
+        assertThat(recorded).containsEntry(Metric.CONSUMER_LAG, List.of(3_000_000_000L));
     }
 
     @Test
