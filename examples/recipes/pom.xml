@@ -10,7 +10,7 @@
 
   <artifactId>outbox-example-recipes</artifactId>
   <name>EE Outbox example: recipes</name>
-  <description>The code of docs/recipes.md.</description>
+  <description>The code of docs/recipes.md and docs/recipes.</description>
 
   <properties>
     <automatic.module.name>org.eeoutbox.examples.recipes</automatic.module.name>
@@ -39,6 +39,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.standardwebhooks</groupId>
+      <artifactId>standardwebhooks</artifactId>
+      <version>1.3.0</version>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>
@@ -47,5 +52,44 @@
       <artifactId>outbox-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Response.status needs an implementation of Jakarta REST. -->
+      <groupId>org.glassfish.jersey.core</groupId>
+      <artifactId>jersey-common</artifactId>
+      <version>3.1.10</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-lab</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.activemq</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- ClusterIT takes the starter's jars from it. -->
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-tests-quickstart-local</artifactId>
+      <version>${project.version}</version>
+      <type>war</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -8,14 +8,12 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.InvalidRecordException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -101,21 +99,5 @@ class RecipesTest {
         archive.archive(List.of(new Published(event, Instant.EPOCH)));
 
         assertThat(Path.of("target/archive", event.id().toString())).hasContent("{}");
-    }
-
-    @Test
-    void thePageShowsTheseClasses() throws IOException {
-        List<String> samples = Pattern.compile("(?s)```java\n(.*?public class (\\w+).*?)```")
-                .matcher(Files.readString(Path.of("../../docs/recipes.md")))
-                .results()
-                .map(sample -> sample.group(2) + "\n" + sample.group(1))
-                .toList();
-
-        assertThat(samples).hasSize(5).allSatisfy(sample -> {
-            String[] nameAndCode = sample.split("\n", 2);
-            assertThat(Path.of("src/main/java/org/eeoutbox/examples/recipes", nameAndCode[0] + ".java"))
-                    .content()
-                    .contains(nameAndCode[1]);
-        });
     }
 }

@@ -1,0 +1,8 @@
+package org.eeoutbox.examples.recipes;
+
+import java.time.LocalDate;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.Outboxed;
+
+@Outboxed(aggregate = "report", type = "report.due", channel = "reports")
+public record ReportDue(@AggregateId String report, LocalDate day) {}
