@@ -121,6 +121,15 @@ public interface OutboxStore {
         int attempts();
 
         /**
+         * Whether the event has been tried before, also if that has cost it no attempt.
+         *
+         * @return by default, whether it has attempts
+         */
+        default boolean isRetry() {
+            return attempts() > 0;
+        }
+
+        /**
          * Whether an operator sends an event once more that was published before.
          *
          * @return {@code false} unless the store says otherwise

@@ -69,10 +69,9 @@ public interface ConsumerSupport {
     /**
      * Rolls back a transaction that a consumer has left on this thread.
      *
-     * @param timeout whether to reset the thread's transaction timeout even if there is none, which is costly
      * @return whether there was one
      */
-    boolean resetTransaction(boolean timeout);
+    boolean resetTransaction();
 
     /**
      * Runs a batch in a new transaction. Whatever the batch throws rolls that back, and is thrown here.

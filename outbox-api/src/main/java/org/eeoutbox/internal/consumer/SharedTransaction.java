@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.consumer;
 
+import java.time.Duration;
 import java.util.List;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
@@ -31,9 +32,10 @@ public interface SharedTransaction {
      *
      * @param consumer the name in {@code @Idempotent}
      * @param events each aggregate's in the order of their calls
+     * @param patience how long to wait for another transaction that holds one of the events
      * @return {@code false} if one is a duplicate or is rejected, in which case the transaction will roll back
      */
-    boolean receive(String consumer, List<Entry> events);
+    boolean receive(String consumer, List<Entry> events, Duration patience);
 
     /**
      * Finds out whether a method is about to run in this transaction.
@@ -42,8 +44,18 @@ public interface SharedTransaction {
      */
     boolean isCurrent();
 
+    /** Flushes where a single call would commit: entity listeners may depend on what the method's interceptors have set up. */
+    void flush();
+
     /** Flushes and clears the persistence context, so that the next call starts as a single one would. Throws if it cannot commit. */
     void endCall();
+
+    /**
+     * Finds out whether the calls are over. Any thread may ask.
+     *
+     * @return whether the commit has begun
+     */
+    boolean isCommitting();
 
     /**
      * Suspends the transaction for some work.

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.consumer;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,8 @@ public final class ConsumerBatch {
     private final String consumer;
     private final List<Member> members = new ArrayList<>();
     private Optional<Throwable> failure = Optional.empty();
+    private Optional<Call> last = Optional.empty();
+    private Optional<CallObserver.Ending> commit = Optional.empty();
 
     ConsumerBatch(Dispatcher dispatcher, Invoker invoker, String channel, String consumer) {
         this.dispatcher = dispatcher;
@@ -58,24 +61,37 @@ public final class ConsumerBatch {
         }
     }
 
-    /** Calls the consumer in the order of {@link #add}, up to the first failure. An observer's {@code Error} is thrown on. */
-    public Result run() {
+    /**
+     * Calls the consumer in the order of {@link #add}, up to the first failure. An observer's {@code Error} is thrown on.
+     *
+     * @param commits sees the commit as a repetition of the last call, since the application's code runs there too
+     */
+    public Result run(CallObserver commits) {
         try {
-            return dispatcher.support().share(this::callAll) ? new Committed() : new Refused();
+            return dispatcher.support().share(transaction -> callAll(transaction, commits))
+                    ? new Committed()
+                    : new Refused();
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
-            dispatcher.support().resetTransaction(true);
             return new RolledBack(failure.orElse(e));
+        } finally {
+            try {
+                commit.ifPresent(ending -> ending.ended(null));
+            } finally {
+                dispatcher.support().resetTransaction();
+            }
         }
     }
 
-    private void callAll(SharedTransaction transaction) {
+    private void callAll(SharedTransaction transaction, CallObserver commits) {
         List<SharedTransaction.Entry> entries = members.stream()
                 .map(Member::selection)
                 .map(each -> new SharedTransaction.Entry(
                         each.event().metadata(), !each.methods().isEmpty()))
                 .toList();
-        if (invoker.inRequest(() -> transaction.receive(consumer, entries))) {
+        Duration patience = dispatcher.settings(channel).slowAfter();
+        if (invoker.inRequest(() -> transaction.receive(consumer, entries, patience))) {
             members.forEach(member -> call(member, transaction));
+            commit = last.map(commits::started);
         }
     }
 
@@ -89,6 +105,7 @@ public final class ConsumerBatch {
                     target.traits().name(),
                     member.selection().eventFor(choice),
                     outcome);
+            last = Optional.of(call);
             failure = invoker.call(target, choice, call, member.observer());
             if (failure.isPresent()) {
                 throw new CallFailed();

@@ -72,8 +72,7 @@ record ConsumerBean(
             DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
             Object result = delivery.call(
                     () -> target.invoke(instance, arguments(consumer.takesMessage() ? message : payload, delivery)));
-            // Within the inbox's transaction, a method may not use UserTransaction, and so has set no timeout.
-            if (single && support.resetTransaction(!traits.idempotent())) {
+            if (single && support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"
                         + " @Transactional."));
@@ -86,7 +85,7 @@ record ConsumerBean(
             outcome.shared().ifPresent(SharedTransaction::endCall);
         } catch (InvocationTargetException e) {
             if (single) {
-                support.resetTransaction(true);
+                support.resetTransaction();
             }
             throw unwrap(e);
         } finally {

@@ -66,12 +66,13 @@ final class BatchDelivery implements Batches {
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (String consumer : consumers) {
-            complete &= deliver(consumer, lanes, queues, calls.observed(watch));
+            complete &= deliver(consumer, lanes, queues, watch);
         }
         return complete;
     }
 
-    private boolean deliver(String consumer, List<List<Member>> lanes, EmptyQueues queues, CallObserver observer) {
+    private boolean deliver(String consumer, List<List<Member>> lanes, EmptyQueues queues, CallObserver watch) {
+        CallObserver observer = calls.observed(watch);
         ConsumerBatch batch = dispatcher.newBatch(channel, consumer);
         List<Outstanding> added = new ArrayList<>();
         for (List<Member> lane : lanes) {
@@ -87,7 +88,7 @@ final class BatchDelivery implements Batches {
         if (added.isEmpty()) {
             return true;
         }
-        ConsumerBatch.Result result = batch.run();
+        ConsumerBatch.Result result = batch.run(watch);
         if (result instanceof ConsumerBatch.RolledBack rolledBack) {
             report(consumer, added.size(), rolledBack.cause());
         } else if (result instanceof ConsumerBatch.Committed) {

@@ -374,8 +374,7 @@ final class CallScheduler {
             return;
         }
         run.aborting = true;
-        Optional<SharedTransaction> transaction =
-                run.call().flatMap(call -> call.outcome().shared());
+        Optional<SharedTransaction> transaction = run.transaction();
         lanes.add(new Job(run.job.source, run, observer -> {
             if (transaction.filter(SharedTransaction::abort).isPresent()) {
                 locked(() -> {

@@ -26,6 +26,7 @@ final class Calls {
     private final Dispatcher dispatcher;
     private final BooleanSupplier stopping;
     private final boolean repeats;
+    private final boolean besideBatches;
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
@@ -37,6 +38,8 @@ final class Calls {
         this.dispatcher = dispatcher;
         this.stopping = stopping;
         this.repeats = repeats;
+        this.besideBatches = dispatcher.channels().stream()
+                .anyMatch(channel -> dispatcher.settings(channel).batchSize() > 1);
     }
 
     /** For a database that is never away, so that no call has to be repeated. */
@@ -62,7 +65,7 @@ final class Calls {
 
     /** A batch locks the rows of many events in any order, so a single call can be the victim of a deadlock that is not its own. */
     private Optional<Failure> deliver(String channel, String consumer, Envelope event, CallObserver observer) {
-        int left = repeats && dispatcher.settings(channel).batchSize() > 1 ? DEADLOCK_REPEATS : 0;
+        int left = repeats && besideBatches ? DEADLOCK_REPEATS : 0;
         Optional<Failure> failure;
         do {
             failure = dispatcher.deliver(channel, consumer, event, observer);

@@ -94,7 +94,7 @@ final class LocalClaim implements Destination.Sends {
             for (int i = chain.size() - 1; i >= 0; i--) {
                 Claimed claimed = chain.get(i);
                 LocalRow row = new LocalRow(claimed.event(), store, queues);
-                link = new Link(row, delivery, link, claimed.attempts() == 0 && !claimed.isReplay());
+                link = new Link(row, delivery, link, !claimed.isRetry() && !claimed.isReplay());
                 links.put(claimed.event().id(), link);
             }
         }

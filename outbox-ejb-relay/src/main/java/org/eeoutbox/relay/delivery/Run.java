@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +84,20 @@ final class Run {
         return batch == null ? List.of(job) : batch.firsts();
     }
 
-    /** Whether it is a batch that has held its events for so long. */
+    /** Whether it is a batch that has held its events for so long. A commit is interrupted only if it takes that long itself. */
     boolean isOverdue(Duration limit, long now) {
-        return batch != null && now - takenAt >= limit.toNanos();
+        return batch != null && now - (isCommitting() ? startedAt : takenAt) >= limit.toNanos();
+    }
+
+    /** The transaction of a batch, during a call or the commit. */
+    Optional<SharedTransaction> transaction() {
+        return batch == null
+                ? Optional.empty()
+                : call().flatMap(each -> each.outcome().shared());
+    }
+
+    private boolean isCommitting() {
+        return transaction().filter(SharedTransaction::isCommitting).isPresent();
     }
 
     /** Tells how long its events have taken, unless it has made no call. */
@@ -140,6 +152,7 @@ final class Run {
     boolean isStuckIn(Call other) {
         return abandoned
                 && (batch != null || !job.cancelled)
+                && !isCommitting()
                 && call != null
                 && call.method().equals(other.method())
                 && call.eventId().equals(other.eventId())

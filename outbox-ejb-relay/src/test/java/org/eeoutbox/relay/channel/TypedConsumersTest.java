@@ -211,7 +211,7 @@ class TypedConsumersTest {
         }
 
         @Override
-        public boolean resetTransaction(boolean timeout) {
+        public boolean resetTransaction() {
             return false;
         }
 

@@ -23,9 +23,14 @@ public interface TransactionSql extends CallerSql {
      * @return for use within that transaction
      */
     static TransactionSql early(EntityManager em) {
+        return early(em, 0);
+    }
+
+    /** The same with a timeout for each statement, or 0 for none. */
+    static TransactionSql early(EntityManager em, int timeoutSeconds) {
         return em.getDelegate().getClass().getName().startsWith("org.eclipse.persistence.")
-                ? new ByConnection(em.unwrap(Connection.class))
-                : new ByNativeQuery(em);
+                ? new ByConnection(em.unwrap(Connection.class), timeoutSeconds)
+                : new ByNativeQuery(em, timeoutSeconds);
     }
 
     /**
@@ -42,13 +47,20 @@ public interface TransactionSql extends CallerSql {
      * The connection remains the provider's, which closes it.
      *
      * @param connection that of the transaction
+     * @param timeoutSeconds for each statement; 0 for none
      */
-    record ByConnection(Connection connection) implements TransactionSql {
+    record ByConnection(Connection connection, int timeoutSeconds) implements TransactionSql {
+
+        public ByConnection(Connection connection) {
+            this(connection, 0);
+        }
 
         @Override
         public List<Object[]> query(String sql, Object... parameters) {
             try {
-                return Sql.verbatim(connection).list(ByConnection::columns, sql, parameters);
+                return Sql.verbatim(connection)
+                        .withTimeout(timeoutSeconds)
+                        .list(ByConnection::columns, sql, parameters);
             } catch (SQLException e) {
                 throw new PersistenceException(e);
             }
@@ -57,7 +69,7 @@ public interface TransactionSql extends CallerSql {
         @Override
         public int update(String sql, Object... parameters) {
             try {
-                return Sql.verbatim(connection).update(sql, parameters);
+                return Sql.verbatim(connection).withTimeout(timeoutSeconds).update(sql, parameters);
             } catch (SQLException e) {
                 throw new PersistenceException(e);
             }
@@ -77,8 +89,13 @@ public interface TransactionSql extends CallerSql {
      * it does not know; other providers ignore it.
      *
      * @param em in a transaction
+     * @param timeoutSeconds for each statement; 0 for none
      */
-    record ByNativeQuery(EntityManager em) implements TransactionSql {
+    record ByNativeQuery(EntityManager em, int timeoutSeconds) implements TransactionSql {
+
+        public ByNativeQuery(EntityManager em) {
+            this(em, 0);
+        }
 
         @Override
         public List<Object[]> query(String sql, Object... parameters) {
@@ -98,6 +115,9 @@ public interface TransactionSql extends CallerSql {
             Query query = em.createNativeQuery(sql)
                     .setFlushMode(FlushModeType.COMMIT)
                     .setHint("org.hibernate.query.native.spaces", "outbox_event,outbox_aggregate,outbox_inbox");
+            if (timeoutSeconds > 0) {
+                query.setHint("jakarta.persistence.query.timeout", timeoutSeconds * 1000);
+            }
             for (int i = 0; i < parameters.length; i++) {
                 query.setParameter(i + 1, parameters[i]);
             }

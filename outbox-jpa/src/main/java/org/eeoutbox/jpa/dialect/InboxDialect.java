@@ -51,6 +51,11 @@ public interface InboxDialect {
         return new Receipt(isNew, isNew ? advance(sql, key, sequence) : OptionalLong.empty());
     }
 
+    /** Whether a query timeout applies to its own statement only. */
+    default boolean hasStatementTimeouts() {
+        return true;
+    }
+
     /** {@link #receive} for a batch, in the given order. Returns whether all are new; if not, some may have been stored. */
     default boolean receiveAll(CallerSql sql, String consumer, SortedSet<String> eventIds) {
         return eventIds.stream().allMatch(id -> receive(sql, consumer, id));

@@ -6,13 +6,16 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.inbox.InboxKeys.Member;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +34,9 @@ public class BatchTransactions {
 
     @Inject
     private TransactionalInbox inbox;
+
+    @Inject
+    private Schema schema;
 
     @Inject
     private InboxSettings settings;
@@ -71,6 +77,7 @@ public class BatchTransactions {
         private final BatchConnection connection = new BatchConnection();
         private final List<Runnable> afterCommit = new ArrayList<>();
         private boolean refused;
+        private volatile boolean committing;
         private volatile boolean committed;
 
         Shared(TransactionSynchronizationRegistry registry, EntityManager em) {
@@ -80,23 +87,29 @@ public class BatchTransactions {
 
         /** Marks the transaction itself, since Payara would commit after an {@code Error}. */
         boolean run(Consumer<SharedTransaction> batch) {
-            boolean complete = false;
             try {
                 registry.putResource(SharedTransaction.class, this);
                 registry.registerInterposedSynchronization(this);
                 batch.accept(this);
-                complete = !refused;
+                committing = !refused;
             } finally {
-                complete &= connection.release();
-                if (!complete && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-                    registry.setRollbackOnly();
+                if (!committing) {
+                    connection.release();
+                    if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+                        registry.setRollbackOnly();
+                    }
                 }
             }
-            return complete;
+            return committing;
         }
 
         @Override
-        public boolean receive(String consumer, List<Entry> events) {
+        public boolean isCommitting() {
+            return committing;
+        }
+
+        @Override
+        public boolean receive(String consumer, List<Entry> events, Duration patience) {
             OrderPolicy policy = settings.order(consumer);
             List<Member> members = new ArrayList<>();
             for (Entry entry : events) {
@@ -109,7 +122,7 @@ public class BatchTransactions {
                 }
             }
             List<Arrival> arrivals =
-                    InboxKeys.receiveAll(inbox.table(consumer), members).orElse(null);
+                    InboxKeys.receiveAll(table(consumer, patience), members).orElse(null);
             if (arrivals == null) {
                 return refuse();
             }
@@ -125,6 +138,11 @@ public class BatchTransactions {
             }
             connection.find(em);
             return true;
+        }
+
+        private InboxTable table(String consumer, Duration patience) {
+            int seconds = schema.dialect().hasStatementTimeouts() ? (int) Math.max(1, patience.toSeconds()) : 0;
+            return new InboxTable(TransactionSql.early(em, seconds), schema, consumer);
         }
 
         private boolean refuse() {
@@ -146,11 +164,16 @@ public class BatchTransactions {
         }
 
         @Override
-        public void endCall() {
+        public void flush() {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw cannotCommit();
             }
             em.flush();
+        }
+
+        @Override
+        public void endCall() {
+            flush();
             em.clear();
         }
 
@@ -172,8 +195,14 @@ public class BatchTransactions {
             return connection.rollBack();
         }
 
+        /** Comes after the application's transactional observers, which may hang too. */
         @Override
-        public void beforeCompletion() {}
+        public void beforeCompletion() {
+            if (!connection.release()) {
+                registry.setRollbackOnly();
+                throw cannotCommit();
+            }
+        }
 
         /** After a timeout, WildFly calls this on another thread, and then returns the connection to the pool. */
         @Override

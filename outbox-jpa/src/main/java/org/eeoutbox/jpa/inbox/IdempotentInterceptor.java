@@ -94,6 +94,7 @@ public class IdempotentInterceptor {
         } else if (outcome.enterMethod()) {
             try {
                 outcome.requireCommittable(call.proceed());
+                batch.flush();
             } catch (Exception | Error e) {
                 outcome.fail(e);
                 throw e;

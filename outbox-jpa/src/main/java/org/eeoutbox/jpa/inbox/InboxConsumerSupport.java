@@ -96,8 +96,8 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public boolean resetTransaction(boolean timeout) {
-        return (timeout || transaction.exists()) && transaction.reset();
+    public boolean resetTransaction() {
+        return transaction.reset();
     }
 
     @Override

@@ -6,6 +6,8 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.jspecify.annotations.NullMarked;
@@ -48,13 +50,22 @@ public class ThreadTransaction {
         }
     }
 
+    /** CDI's bean is a proxy that repeats this look-up for every method, which costs more than the method. */
+    private UserTransaction find() {
+        try {
+            return InitialContext.doLookup("java:comp/UserTransaction");
+        } catch (NamingException e) {
+            return demarcations.get();
+        }
+    }
+
     /** Rolls back a transaction that a call has left, and returns whether there was one. Also resets the timeout. */
     boolean reset() {
         boolean left = exists();
         try {
             UserTransaction user = demarcation;
             if (user == null) {
-                user = demarcations.get();
+                user = find();
                 demarcation = user;
             }
             if (left) {

@@ -152,7 +152,7 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    InboxTable table(String consumer) {
+    private InboxTable table(String consumer) {
         return new InboxTable(TransactionSql.early(em), schema, consumer);
     }
 

@@ -113,6 +113,11 @@ public final class EventTable {
         }
 
         @Override
+        public boolean isRetry() {
+            return attempts > 0 || Waiting.RETRY.equals(reason);
+        }
+
+        @Override
         public boolean isReplay() {
             return Waiting.REPLAY.equals(reason);
         }

@@ -1,11 +1,14 @@
 package org.eeoutbox.jpa.inbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -131,6 +134,28 @@ abstract class InboxContract {
                 .isEmpty();
         assertThat(batch("billing", List.of(ReceivedEvent.of("new")), true)).hasValue(List.of(Arrival.IN_ORDER));
         assertThat(arrival("billing", fresh)).isEqualTo(Arrival.IN_ORDER);
+    }
+
+    @Test
+    void aBatchStopsWaitingForAnEventThatAnotherTransactionHolds() throws SQLException {
+        assumeTrue(schema.dialect().hasStatementTimeouts());
+        ReceivedEvent held = event("a", 1, 0);
+        try (Connection hanging = begin();
+                Connection batch = begin()) {
+            receive(hanging, "billing", held);
+            InboxTable table = new InboxTable(new TransactionSql.ByConnection(batch, 1), schema, "billing");
+
+            assertThatThrownBy(() ->
+                            InboxKeys.receiveAll(table, List.of(new InboxKeys.Member(held, held.position(), true))))
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            e -> assertThat(e instanceof SQLTimeoutException || "57014".equals(e.getSQLState()))
+                                    .as("%s", e)
+                                    .isTrue());
+            batch.rollback();
+            hanging.rollback();
+        }
     }
 
     @Test

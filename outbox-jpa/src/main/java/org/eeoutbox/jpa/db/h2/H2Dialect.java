@@ -50,6 +50,12 @@ public final class H2Dialect implements Dialect {
         return sql.number(known, consumer, eventId).orElseThrow() == 0;
     }
 
+    /** H2 keeps it for the connection. Its own lock timeout is short. */
+    @Override
+    public boolean hasStatementTimeouts() {
+        return false;
+    }
+
     @Override
     public OptionalLong advance(CallerSql sql, SequenceKey key, long sequence) {
         sql.update(
