@@ -2,15 +2,16 @@ package org.eeoutbox.jpa.inbox;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +29,9 @@ import org.eeoutbox.spi.EventClasses;
 record IncomingMessage(Message<?> message) {
 
     private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
+
+    /** Kafka's {@code ConsumerRecord} by the loader of an application's module. */
+    private static final Map<ClassLoader, Optional<Class<?>>> RECORDS = new ConcurrentHashMap<>();
 
     /** What the methods that lead to the connector give instead; those with metadata are SmallRye's own. */
     private static Object intercepted(String method, Object[] arguments, Consumer<Throwable> onNack) {
@@ -73,12 +77,10 @@ record IncomingMessage(Message<?> message) {
 
     /** The specification's own message has none. */
     private Iterable<?> metadata() {
-        try {
-            Method metadata = Message.class.getMethod("getMetadata");
-            return (Iterable<?>) metadata.invoke(message);
-        } catch (ReflectiveOperationException e) {
-            return List.of();
-        }
+        return Reflection.method(Message.class, "getMetadata").isPresent()
+                        && Reflection.call(message, "getMetadata") instanceof Iterable<?> metadata
+                ? metadata
+                : List.of();
     }
 
     /** A connector that uses only the specification's API has no other way to pass headers. */
@@ -92,8 +94,17 @@ record IncomingMessage(Message<?> message) {
 
     private Optional<Object> wrapped(ClassLoader application) {
         try {
-            return Optional.ofNullable(message.unwrap(Class.forName(KafkaReader.RECORD, false, application)));
-        } catch (ClassNotFoundException | IllegalArgumentException e) {
+            return RECORDS.computeIfAbsent(application, IncomingMessage::recordClass)
+                    .map(message::unwrap);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Class<?>> recordClass(ClassLoader application) {
+        try {
+            return Optional.of(Class.forName(KafkaReader.RECORD, false, application));
+        } catch (ClassNotFoundException e) {
             return Optional.empty();
         }
     }

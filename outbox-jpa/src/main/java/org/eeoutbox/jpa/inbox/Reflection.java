@@ -5,7 +5,12 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +19,32 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Reflection {
 
+    private record Signature(Class<?> type, String name, List<Class<?>> parameters) {}
+
+    /** Each attribute of each message is read through several look-ups, which would cost more than its consumer's call. */
+    private static final Map<Signature, Optional<Method>> METHODS = new ConcurrentHashMap<>();
+
+    private static final Map<Class<?>, Set<String>> SUPERTYPES = new ConcurrentHashMap<>();
+
     private Reflection() {}
 
     static boolean is(Class<?> type, String name) {
-        return EventClasses.hierarchy(type).stream()
-                .anyMatch(each -> each.getName().equals(name));
+        return SUPERTYPES
+                .computeIfAbsent(
+                        type,
+                        key -> EventClasses.hierarchy(key).stream()
+                                .map(Class::getName)
+                                .collect(Collectors.toSet()))
+                .contains(name);
     }
 
     /** Finds a method on a public supertype, since the class itself may be inaccessible. */
     static Optional<Method> method(Class<?> type, String name, Class<?>... parameters) {
+        return METHODS.computeIfAbsent(
+                new Signature(type, name, List.of(parameters)), key -> find(type, name, parameters));
+    }
+
+    private static Optional<Method> find(Class<?> type, String name, Class<?>... parameters) {
         for (Class<?> each : EventClasses.hierarchy(type)) {
             if (Modifier.isPublic(each.getModifiers())) {
                 try {
@@ -37,7 +59,8 @@ final class Reflection {
 
     /** Null without a target or such a method, or if it throws, as JMS does for some property names. */
     static @Nullable Object call(@Nullable Object target, String name, Object... arguments) {
-        Class<?>[] types = Arrays.stream(arguments).map(Object::getClass).toArray(Class<?>[]::new);
+        Class<?>[] types = new Class<?>[arguments.length];
+        Arrays.setAll(types, i -> arguments[i].getClass());
         Optional<Method> method = target == null ? Optional.empty() : method(target.getClass(), name, types);
         try {
             return method.isEmpty() ? null : method.get().invoke(target, arguments);
