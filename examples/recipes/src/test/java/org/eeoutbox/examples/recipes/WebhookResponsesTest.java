@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the webhook makes of each response. {@link ShipmentWebhookTest} has what the outbox then does. */
-@Timeout(60)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SuppressWarnings("UnnecessaryAssignment") // There is no container to inject the settings.
 class WebhookResponsesTest {
 
     private final Endpoint endpoint = new Endpoint();
