@@ -1,38 +1,40 @@
 package org.eeoutbox.bench.compare;
 
+import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.bench.compare.Variant.KAFKA_THREADS;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bin/bench consumers}: local delivery against Spring Modulith, concurrency and connectors on Kafka, and heap by backlog. */
+/** {@code bin/bench consumers}: the {@link Target}s, concurrency and connectors on Kafka, and heap by backlog. */
 @Command(name = "consumers")
 @NullMarked
 final class Consumers implements Callable<Integer> {
 
     private static final String MODULITH = "modulith-listener";
 
-    /** The size of Spring Boot's default executor, on which Modulith's listeners run. */
-    private static final int LOCAL_THREADS = 8;
-
-    private static final int KAFKA_THREADS = 16;
-
     @Option(names = "--rounds")
     private int rounds = 3;
 
     @Option(names = "--tables", split = ",")
-    private List<String> tables = List.of("local", "kafka", "heap", "connectors", "quickstart");
+    private List<String> tables = List.of(Target.EVERY, "kafka", "heap", "connectors", "quickstart");
 
     @Option(names = "--jvm")
     private List<String> jvm = new ArrayList<>();
@@ -58,7 +60,7 @@ final class Consumers implements Callable<Integer> {
         long start = System.nanoTime();
         Run.say("Starting the servers");
         Failures failures = new Failures();
-        try (Lab lab = Lab.open(site(), tables.contains("local") ? List.of(MODULITH) : List.of(), failures)) {
+        try (Lab lab = Lab.open(site(), needs(Variant.MODULITH) ? List.of(MODULITH) : List.of(), failures)) {
             if (!lab.missing().isEmpty()) {
                 return 1;
             }
@@ -91,17 +93,26 @@ final class Consumers implements Callable<Integer> {
 
     private Map<String, String> configuration(Lab lab) {
         Map<String, String> configuration = new HashMap<>();
-        configuration.put("outbox.consumer.outbox.concurrency", Integer.toString(LOCAL_THREADS));
+        Stream.of(Variant.values()).forEach(variant -> configuration.putAll(variant.configure(lab.kafka())));
+        configuration.put(
+                "outbox.channels",
+                Stream.of(Variant.values())
+                        .filter(Variant::isLocalChannel)
+                        .map(Variant::channel)
+                        .collect(Collectors.joining(",")));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "serial", 1));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "concurrent", KAFKA_THREADS));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "fast", KAFKA_THREADS));
-        configuration.putAll(KafkaFeed.channel(lab.kafka(), "own", KAFKA_THREADS, "outbox-kafka"));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "own-single", 0, "outbox-kafka"));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "single", 0, "smallrye-kafka"));
-        for (String channel : List.of("own", "own-single", "single")) {
-            configuration.put(
-                    "mp.messaging.incoming." + channel + ".enabled", Boolean.toString(tables.contains("connectors")));
-        }
+        boolean connectors = tables.contains("connectors");
+        Map.ofEntries(
+                        Map.entry(Variant.KAFKA.channel(), connectors || needs(Variant.KAFKA)),
+                        Map.entry(Variant.KAFKA_BATCHED.channel(), needs(Variant.KAFKA_BATCHED)),
+                        Map.entry("own-single", connectors),
+                        Map.entry("single", connectors))
+                .forEach((channel, enabled) ->
+                        configuration.put("mp.messaging.incoming." + channel + ".enabled", enabled.toString()));
         return configuration;
     }
 
@@ -109,61 +120,77 @@ final class Consumers implements Callable<Integer> {
             throws SQLException, InterruptedException, IOException {
         Database database = server.database();
         Effects effects = new Effects(database);
-        var local = new MeasuredConsumer("EE Outbox, local", server, Feed.local(server, effects), effects);
+        Map<Variant, MeasuredConsumer> variants = variants(server, producer, effects);
         var serial =
                 new MeasuredConsumer("concurrency 1", server, new KafkaFeed(producer, "serial", database), effects);
         var concurrent = new MeasuredConsumer(
                 "concurrency " + KAFKA_THREADS, server, new KafkaFeed(producer, "concurrent", database), effects);
         var fast = new MeasuredConsumer("EE Outbox, Kafka", server, new KafkaFeed(producer, "fast", database), effects);
-        if (tables.contains("local")) {
-            local(lab, local);
+        if (!Target.selectedBy(tables).isEmpty()) {
+            targets(lab, variants, new EffectLatency(server, effects));
         }
         if (tables.contains("kafka")) {
             kafka(lab, concurrent, serial, fast);
         }
         if (tables.contains("connectors")) {
-            BiFunction<String, String, MeasuredConsumer> on = (connector, channel) -> new MeasuredConsumer(
-                    connector,
-                    server,
-                    channel.equals("fast") ? fast.feed() : new KafkaFeed(producer, channel, database),
-                    effects);
+            BiFunction<String, Feed, MeasuredConsumer> on =
+                    (connector, feed) -> new MeasuredConsumer(connector, server, feed, effects);
             connectors(
                     lab,
                     "concurrency " + KAFKA_THREADS,
-                    on.apply("outbox-kafka", "own"),
-                    on.apply("smallrye-kafka", "fast"),
+                    on.apply(
+                            "outbox-kafka",
+                            requireNonNull(variants.get(Variant.KAFKA)).feed()),
+                    on.apply("smallrye-kafka", fast.feed()),
                     5);
             connectors(
                     lab,
                     "one event at a time",
-                    on.apply("outbox-kafka", "own-single"),
-                    on.apply("smallrye-kafka", "single"),
+                    on.apply("outbox-kafka", new KafkaFeed(producer, "own-single", database)),
+                    on.apply("smallrye-kafka", new KafkaFeed(producer, "single", database)),
                     2);
         }
         if (tables.contains("heap")) {
             Run.say("Measuring the heap");
             Table table = new Table("Peak heap after GC during a drain", "consumer");
-            heap(table, local, 10 * aggregates);
+            heap(table, requireNonNull(variants.get(Variant.LOCAL)), 10 * aggregates);
             // Twice the read-ahead limit, so that both backlogs fill it.
             heap(table, fast, 20 * aggregates);
             System.out.println(table.markdown());
         }
     }
 
-    private void local(Lab lab, MeasuredConsumer outbox) throws SQLException, InterruptedException {
-        Contender peer = lab.contenders().keySet().iterator().next();
-        Effects effects = new Effects(peer.database());
-        var modulith = new MeasuredConsumer("Spring Modulith", peer, Feed.modulith(peer, effects), effects);
-        Work work = new Work(5 * aggregates, aggregates);
-        Run.say("Warming up local delivery");
-        modulith.warmUp(work, warmUp);
-        outbox.warmUp(work, warmUp);
-        Run.say("Measuring local delivery");
-        Table table = new Table("Local delivery of " + work + " on " + LOCAL_THREADS + " threads", "contender");
-        compare(table, lab, new Side(outbox, work), new Side(modulith, work));
-        List<String> columns = new ArrayList<>(List.of(Drain.RATE, "ratio"));
-        columns.addAll(Processors.DATABASE_AND_RELAY);
-        System.out.println(table.markdown(columns));
+    /** Those in the server. A feed counts its channel's sequences, so all tables share it. */
+    private static Map<Variant, MeasuredConsumer> variants(
+            PayaraOutbox server, Producer<String, String> producer, Effects effects) {
+        Map<Variant, MeasuredConsumer> consumers = new EnumMap<>(Variant.class);
+        for (Variant variant : EnumSet.complementOf(EnumSet.of(Variant.MODULITH))) {
+            Feed feed = variant.readsKafka()
+                    ? new KafkaFeed(producer, variant.channel(), server.database())
+                    : new LocalFeed(server, effects, variant);
+            consumers.put(variant, new MeasuredConsumer(variant.row(), server, feed, effects));
+        }
+        return consumers;
+    }
+
+    private void targets(Lab lab, Map<Variant, MeasuredConsumer> consumers, EffectLatency latency)
+            throws SQLException, InterruptedException {
+        if (needs(Variant.MODULITH)) {
+            Contender peer = lab.contenders().keySet().iterator().next();
+            Effects effects = new Effects(peer.database());
+            consumers.put(
+                    Variant.MODULITH,
+                    new MeasuredConsumer(Variant.MODULITH.row(), peer, Feed.modulith(peer, effects), effects));
+        }
+        TargetRun run = new TargetRun(Target.selectedBy(tables), consumers, new Work(5 * aggregates, aggregates));
+        run.warmUp(warmUp);
+        run.measureRates(rounds, lab.broker());
+        run.measureLatencies(rounds, latency);
+        run.printRatios();
+    }
+
+    private boolean needs(Variant variant) {
+        return Target.variants(Target.selectedBy(tables)).contains(variant);
     }
 
     private void kafka(Lab lab, MeasuredConsumer concurrent, MeasuredConsumer serial, MeasuredConsumer fast)

@@ -5,6 +5,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The table into which a consumer inserts one row per event. Rates and checks come from it alone. */
@@ -13,6 +15,13 @@ final class Effects {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 100;
+    private static final String STAMP_AT_COMMIT = """
+            CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+              UPDATE effect SET at = clock_timestamp() WHERE id = NEW.id;
+              RETURN NULL;
+            END $$;
+            CREATE CONSTRAINT TRIGGER stamp AFTER INSERT ON effect INITIALLY DEFERRED
+              FOR EACH ROW EXECUTE FUNCTION stamp()""";
 
     private final Database database;
 
@@ -90,6 +99,23 @@ final class Effects {
     double perSecond() throws SQLException {
         return Double.parseDouble(
                 database.text("SELECT (count(*) - 1) / extract(epoch FROM max(at) - min(at)) FROM effect"));
+    }
+
+    /** The mean number of rows that one transaction has inserted. */
+    double perTransaction() throws SQLException {
+        return (double) count() / number("SELECT count(DISTINCT xmin::text) FROM effect");
+    }
+
+    /** While on, a row gets the time at which its transaction begins to commit, instead of that of its insertion. */
+    void stampAtCommit(boolean on) throws SQLException {
+        database.execute(on ? STAMP_AT_COMMIT : "DROP FUNCTION stamp CASCADE");
+    }
+
+    /** The rows' times in microseconds since 1970, in the order of their {@code change}. */
+    List<Long> microsByChange() throws SQLException {
+        String all = database.text(
+                "SELECT string_agg((extract(epoch FROM at) * 1000000)::bigint::text, ',' ORDER BY change) FROM effect");
+        return Stream.of(all.split(",", -1)).map(Long::valueOf).toList();
     }
 
     private long number(String query) throws SQLException {

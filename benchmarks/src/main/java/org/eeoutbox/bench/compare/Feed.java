@@ -16,30 +16,9 @@ interface Feed {
     /** Waits for any bookkeeping that follows the last effect. */
     default void finish() throws SQLException, InterruptedException {}
 
-    /** EE Outbox's local channel. The events must be a multiple of the aggregates, or sequences would have gaps. */
-    static Feed local(PayaraOutbox server, Effects effects) {
-        return new Feed() {
-            // The inbox remembers sequences, so each backlog continues the previous one.
-            private int lastSequence;
-
-            @Override
-            public void prepare(Work work) throws SQLException {
-                server.clear();
-                server.database().execute(PayaraOutbox.insert(work, lastSequence));
-                server.database().settle();
-                lastSequence += work.events() / work.aggregates();
-            }
-
-            @Override
-            public void release() throws SQLException {
-                server.go();
-            }
-
-            @Override
-            public void finish() throws SQLException, InterruptedException {
-                effects.awaitNone("(SELECT count(*) FROM outbox_event) + (SELECT count(*) FROM outbox_waiting)");
-            }
-        };
+    /** How many events of a backlog always fail, and so have no effect. */
+    default int failing(Work work) {
+        return 0;
     }
 
     /** Spring Modulith's incomplete publications, resubmitted as after a restart. */

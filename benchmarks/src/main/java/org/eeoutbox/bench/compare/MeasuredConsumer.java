@@ -17,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record MeasuredConsumer(String name, Contender process, Feed feed, Effects effects) {
 
+    static final String PER_TRANSACTION = "events/transaction";
+
     /** The heap is sampled when these percentages of the backlog have taken effect. */
     private static final int[] HEAP_SAMPLES = {10, 50, 90};
 
@@ -38,6 +40,7 @@ record MeasuredConsumer(String name, Contender process, Feed feed, Effects effec
         double rate = finish(work);
         table.add(name, Drain.RATE, rate);
         processors.report(table, name, work.events());
+        table.add(name, PER_TRANSACTION, effects.perTransaction());
         return rate;
     }
 
@@ -66,9 +69,10 @@ record MeasuredConsumer(String name, Contender process, Feed feed, Effects effec
     }
 
     private double finish(Work work) throws SQLException, InterruptedException {
-        effects.await(work.events());
+        int expected = work.events() - feed.failing(work);
+        effects.await(expected);
         feed.finish();
-        effects.verify(work.events(), process.mustKeepOrder());
+        effects.verify(expected, process.mustKeepOrder());
         double rate = effects.perSecond();
         System.err.printf(Locale.ROOT, "  %s: %s events at %,.0f/s%n", name, work.size(), rate);
         return rate;

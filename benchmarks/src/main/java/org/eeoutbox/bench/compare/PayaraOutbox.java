@@ -180,17 +180,18 @@ final class PayaraOutbox implements Writing {
     }
 
     static String insert(Work work) {
-        return insert(work, 0);
+        return insert(work, "outbox", 0, work.payload());
     }
 
-    /** Each aggregate's sequence continues after {@code lastSequence}. */
-    static String insert(Work work, int lastSequence) {
+    /** Each aggregate's sequence continues after {@code lastSequence}; {@code payload} is like {@link Work#payload}. */
+    static String insert(Work work, String channel, int lastSequence, String payload) {
         return "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-                + " sequence, content_type, payload, occurred_at) SELECT 'outbox', i % " + work.aggregates() + " % "
+                + " sequence, content_type, payload, occurred_at) SELECT '" + channel + "', i % " + work.aggregates()
+                + " % "
                 + SHARDS + ", " + ID + ", 'order', 'order-' || i % " + work.aggregates()
                 + ", 'order.placed', 1, i / " + work.aggregates() + " + " + (lastSequence + 1)
                 + ", 'application/json', convert_to("
-                + work.payload() + ", 'UTF8'), now() FROM generate_series(0, " + (work.events() - 1) + ") i";
+                + payload + ", 'UTF8'), now() FROM generate_series(0, " + (work.events() - 1) + ") i";
     }
 
     @Override

@@ -73,11 +73,16 @@ final class Table {
 
     /** Like {@link #ratio}, for the sums of several columns. */
     OptionalDouble ratioOfSums(String row, String base, List<String> summed) {
+        return median(ratios(row, base, summed));
+    }
+
+    /** Each round's ratio of those sums. */
+    List<Double> ratios(String row, String base, List<String> summed) {
         List<Double> own = sums(row, summed);
         List<Double> other = sums(base, summed);
-        return median(IntStream.range(0, Math.min(own.size(), other.size()))
+        return IntStream.range(0, Math.min(own.size(), other.size()))
                 .mapToObj(round -> own.get(round) / other.get(round))
-                .toList());
+                .toList();
     }
 
     private List<Double> sums(String row, List<String> summed) {

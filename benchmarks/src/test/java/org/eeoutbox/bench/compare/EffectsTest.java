@@ -51,6 +51,25 @@ class EffectsTest {
         assertThatThrownBy(() -> effects.verify(3, true)).hasMessageContaining("after a later one");
     }
 
+    @Test
+    void countsTheRowsPerTransaction() throws SQLException {
+        insert(1);
+        database.execute("INSERT INTO effect (order_id, change, total) SELECT 'order-1', generate_series(2, 6), 1");
+
+        assertThat(effects.perTransaction()).isEqualTo(3);
+    }
+
+    @Test
+    void canGiveARowTheTimeOfItsCommit() throws SQLException {
+        effects.stampAtCommit(true);
+        insert(1);
+        effects.stampAtCommit(false);
+        assertThat(effects.microsByChange().get(0)).isPositive();
+
+        insert(2, 1);
+        assertThat(effects.microsByChange()).containsExactly(250_000L, 0L);
+    }
+
     /** Effects of one aggregate, 250 ms apart. */
     private static void insert(int... changes) throws SQLException {
         effects.clear();

@@ -4,11 +4,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
 
 /** One consumer per measured channel. Each inserts the same row as Spring Modulith's listener. */
 @ApplicationScoped
 public class Billing {
+
+    static final String TYPE = "order.placed";
 
     private static final long WAIT_MILLIS = 20;
 
@@ -22,6 +25,34 @@ public class Billing {
         bill(event);
     }
 
+    /** Local delivery that would park a failing event. */
+    @Incoming("quarantining")
+    @Idempotent("quarantining")
+    public void quarantining(@ConsumedEvent(type = TYPE) OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Local delivery in batches. */
+    @Incoming("batched")
+    @Idempotent("batched")
+    public void batched(@ConsumedEvent(type = TYPE) OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Local delivery of events of which some fail. */
+    @Incoming("failing")
+    @Idempotent("failing")
+    public void failing(@ConsumedEvent(type = TYPE) OrderPlaced event) {
+        billOrFail(event);
+    }
+
+    /** The same in batches. */
+    @Incoming("failing-batched")
+    @Idempotent("failing-batched")
+    public void failingBatched(@ConsumedEvent(type = TYPE) OrderPlaced event) {
+        billOrFail(event);
+    }
+
     /** From Kafka, without waiting. */
     @Incoming("fast")
     @Idempotent("fast")
@@ -33,6 +64,13 @@ public class Billing {
     @Incoming("own")
     @Idempotent("own")
     public void own(OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Through outbox-kafka, in batches. */
+    @Incoming("own-batched")
+    @Idempotent("own-batched")
+    public void ownBatched(OrderPlaced event) {
         bill(event);
     }
 
@@ -68,6 +106,14 @@ public class Billing {
     private void waitAndBill(OrderPlaced event) throws InterruptedException {
         Thread.sleep(WAIT_MILLIS);
         bill(event);
+    }
+
+    /** Fails after the insert, so that a missing rollback shows. */
+    private void billOrFail(OrderPlaced event) {
+        bill(event);
+        if (!event.order().currency().equals("EUR")) {
+            throw new IllegalArgumentException("The order has an unknown currency");
+        }
     }
 
     private void bill(OrderPlaced event) {

@@ -1,0 +1,97 @@
+package org.eeoutbox.bench.compare;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Measures the variants that some targets compare, in interleaved rounds, and prints their figures and ratios. */
+@NullMarked
+final class TargetRun {
+
+    private final List<Target> targets;
+    private final Map<Variant, MeasuredConsumer> consumers;
+    private final Work work;
+    private final Table rates;
+    private final Table latencies =
+            new Table("From commit to effect on a local channel at " + EffectLatency.RATE + " events/s", "consumer");
+
+    /** {@code consumers} has one for each variant of the targets. */
+    TargetRun(List<Target> targets, Map<Variant, MeasuredConsumer> consumers, Work work) {
+        this.targets = targets;
+        this.consumers = consumers;
+        this.work = work;
+        this.rates = new Table(
+                "Consuming %s, on %d threads or from Kafka on %d"
+                        .formatted(work, Variant.LOCAL_THREADS, Variant.KAFKA_THREADS),
+                "consumer");
+    }
+
+    /** Gives each JVM this time. The variants of EE Outbox share most of their code, so they take turns. */
+    void warmUp(Duration time) throws SQLException, InterruptedException {
+        Run.say("Warming up the consumers");
+        List<MeasuredConsumer> own = new ArrayList<>();
+        for (Variant variant : Target.variants(targets)) {
+            if (variant == Variant.MODULITH) {
+                consumer(variant).warmUp(work, time);
+            } else {
+                own.add(consumer(variant));
+            }
+        }
+        long deadline = System.nanoTime() + time.toNanos();
+        do {
+            for (MeasuredConsumer each : own) {
+                each.warmUp(work, Duration.ZERO);
+            }
+        } while (System.nanoTime() - deadline < 0);
+    }
+
+    /** Each round drains one backlog per variant, in the reverse order of the round before. */
+    void measureRates(int rounds, long brokerPid) throws SQLException, InterruptedException {
+        List<Variant> order = new ArrayList<>(Target.variants(
+                targets.stream().filter(target -> !target.isLatency()).toList()));
+        if (order.isEmpty()) {
+            return;
+        }
+        for (int round = 1; round <= rounds; round++) {
+            Run.say("Measuring the consumers, round " + round);
+            for (Variant variant : order) {
+                consumer(variant).measureRate(rates, work, brokerPid);
+            }
+            Collections.reverse(order);
+        }
+        List<String> columns = new ArrayList<>(List.of(Drain.RATE, MeasuredConsumer.PER_TRANSACTION));
+        columns.addAll(Processors.DATABASE_AND_RELAY);
+        System.out.println(rates.markdown(columns));
+    }
+
+    void measureLatencies(int rounds, EffectLatency latency) throws SQLException, InterruptedException {
+        for (Target target : targets) {
+            if (target.isLatency()) {
+                Run.say("Measuring the latency");
+                latency.measure(latencies, List.of(target.baseline(), target.subject()), rounds);
+                System.out.println(latencies.markdown());
+            }
+        }
+    }
+
+    void printRatios() {
+        System.out.println("Ratios within this run\n\n| ratio | measured | target | result |\n|---|---|---|---|");
+        for (Target target : targets) {
+            Table table = target.isLatency() ? latencies : rates;
+            String column = target.isLatency() ? EffectLatency.P50 : Drain.RATE;
+            System.out.println(target.markdown(
+                    table.ratios(target.subject().row(), target.baseline().row(), List.of(column))));
+        }
+        System.out.println();
+    }
+
+    private MeasuredConsumer consumer(Variant variant) {
+        return requireNonNull(consumers.get(variant));
+    }
+}
