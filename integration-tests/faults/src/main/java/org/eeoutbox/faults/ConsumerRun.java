@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.eeoutbox.faults.EffectChecker.Due;
 import org.eeoutbox.faults.EffectChecker.Evidence;
 import org.eeoutbox.faults.EffectTable.Effect;
@@ -131,7 +132,10 @@ final class ConsumerRun {
                 new Evidence(due, rows, onCall.resolutions(), onCall.quarantined(), script.misbehavedKeys());
         List<Verdict.Finding> findings = new ArrayList<>(EffectChecker.check(evidence));
         findings.addAll(staleWrites(history.deliveries(), all));
-        return new Verdict(0, 0, 0, rows.size(), findings, exercised);
+        Verdict verdict = new Verdict(0, 0, 0, rows.size(), findings, exercised);
+        Set<String> ordered = due.stream().filter(Due::ordered).map(Due::key).collect(Collectors.toSet());
+        Integer batchSize = cluster.consumers().batchSize();
+        return batchSize == null ? verdict : verdict.plus(BatchChecker.check(all, ordered, batchSize));
     }
 
     /** Every committed event, in commit order. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param local whether there is no broker
  * @param concurrency null for the default
+ * @param batchSize null for the default
  * @param onFailure {@code retry} or {@code quarantine}; null for the default
  * @param mirror whether a third consumer runs without the inbox
  */
@@ -26,10 +27,11 @@ import org.jspecify.annotations.Nullable;
 record Consumers(
         boolean local,
         @Nullable Integer concurrency,
+        @Nullable Integer batchSize,
         @Nullable String onFailure,
         boolean mirror) {
 
-    static final Consumers NONE = new Consumers(false, null, null, false);
+    static final Consumers NONE = new Consumers(false, null, null, null, false);
 
     static final String BILLING = "billing";
     static final String SHIPPING = "shipping";
@@ -77,6 +79,12 @@ record Consumers(
         properties.put(prefix + "slow-after", "1s");
         if (concurrency != null) {
             properties.put(prefix + "concurrency", concurrency.toString());
+        }
+        if (batchSize != null) {
+            properties.put(prefix + "batch-size", batchSize.toString());
+        }
+        if (batchSize != null && local) {
+            properties.put("outbox.consumer." + Workload.NOTES + ".batch-size", batchSize.toString());
         }
         if (onFailure != null) {
             properties.put(prefix + "on-failure", onFailure);

@@ -56,6 +56,9 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--concurrency", description = "The concurrency of the misbehaving consumers.")
     private Integer concurrency;
 
+    @Option(names = "--batch-size", description = "Their most events per transaction.")
+    private Integer batchSize;
+
     @Option(names = "--on-failure", description = "Their failure policy: retry, quarantine.")
     private String onFailure;
 
@@ -141,6 +144,9 @@ public final class Faults implements Callable<Integer> {
         if (concurrency != null && (concurrency < 1 || concurrency > 256)) {
             throw new ParameterException(spec.commandLine(), "--concurrency takes a number from 1 to 256");
         }
+        if (batchSize != null && (batchSize < 1 || batchSize > 1000)) {
+            throw new ParameterException(spec.commandLine(), "--batch-size takes a number from 1 to 1000");
+        }
         if (onFailure != null && !onFailure.matches("retry|quarantine")) {
             throw new ParameterException(
                     spec.commandLine(), "--on-failure takes retry or quarantine, not '" + onFailure + "'");
@@ -148,11 +154,12 @@ public final class Faults implements Callable<Integer> {
         if (withoutInbox && !broker.equals("kafka")) {
             throw new ParameterException(spec.commandLine(), "--without-inbox needs --broker kafka");
         }
-        Consumers consumers = new Consumers(isLocal(), concurrency, onFailure, withoutInbox);
+        Consumers consumers = new Consumers(isLocal(), concurrency, batchSize, onFailure, withoutInbox);
         if (soak != null && consumers.areDeployed()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--soak has no consumers: omit --broker local, --concurrency, --on-failure and --without-inbox");
+                    "--soak has no consumers: omit --broker local, --concurrency, --batch-size, --on-failure"
+                            + " and --without-inbox");
         }
         return consumers;
     }

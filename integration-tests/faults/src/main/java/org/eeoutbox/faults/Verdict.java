@@ -38,7 +38,9 @@ record Verdict(
         /** Its consumer has done it in another order than the events came in. */
         EFFECT_MISORDERED,
         /** While it hung or failed, healthy aggregates did not take effect. */
-        STALLED
+        STALLED,
+        /** A transaction has more events than it may, or the run has not exercised batches. */
+        WRONG_BATCHES
     }
 
     /**

@@ -16,6 +16,8 @@ class CommandLineTest {
     @CsvSource(delimiter = '|', textBlock = """
             --broker mqtt           | --broker takes kafka, jms, rabbitmq or local, not 'mqtt'
             --concurrency 0         | --concurrency takes a number from 1 to 256
+            --batch-size 0          | --batch-size takes a number from 1 to 1000
+            --soak 1m --batch-size 5 | --soak has no consumers
             --on-failure skip       | --on-failure takes retry or quarantine, not 'skip'
             --soak 1m --broker local | --soak has no consumers
             --without-inbox --broker jms | --without-inbox needs --broker kafka

@@ -84,7 +84,7 @@ class EffectCheckerTest {
     void rejectsTheEffectOfAFailedCall(String ending) {
         due("a1");
         effects("shipping", "a1");
-        effects.add(new Effect(2, "billing", "a", "a1", ending));
+        effects.add(new Effect(2, "billing", "a", "a1", ending, "t"));
         assertThat(kinds()).containsExactly(Kind.PHANTOM);
     }
 
@@ -123,7 +123,7 @@ class EffectCheckerTest {
 
     private void effects(String consumer, String... keys) {
         for (String key : keys) {
-            effects.add(new Effect(effects.size() + 1L, consumer, key.substring(0, 1), key, Downstream.SUCCEED));
+            effects.add(new Effect(effects.size() + 1L, consumer, key.substring(0, 1), key, Downstream.SUCCEED, key));
         }
     }
 

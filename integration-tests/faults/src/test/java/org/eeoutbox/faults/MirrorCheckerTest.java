@@ -14,7 +14,7 @@ class MirrorCheckerTest {
 
     private static List<Effect> rows(String consumer, String keys) {
         return Stream.of(keys.split(" "))
-                .map(key -> new Effect(0, consumer, "a", key, Downstream.SUCCEED))
+                .map(key -> new Effect(0, consumer, "a", key, Downstream.SUCCEED, key))
                 .toList();
     }
 

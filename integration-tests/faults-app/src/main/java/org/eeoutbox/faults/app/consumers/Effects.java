@@ -2,13 +2,16 @@ package org.eeoutbox.faults.app.consumers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.faults.app.Posting;
 
@@ -20,6 +23,9 @@ public class Effects {
 
     @PersistenceContext
     EntityManager em;
+
+    @Resource
+    TransactionSynchronizationRegistry registry;
 
     /**
      * Inserts the row even if the call is about to fail, so that a missing rollback shows.
@@ -43,12 +49,22 @@ public class Effects {
 
     /** Inserts the row alone. */
     public void insert(String consumer, Posting.Line entry, String ending) {
-        em.createNativeQuery("INSERT INTO consumer_effect (consumer, account, event_key, ending) VALUES (?, ?, ?, ?)")
+        em.createNativeQuery("INSERT INTO consumer_effect (consumer, account, event_key, ending, transaction_id)"
+                        + " VALUES (?, ?, ?, ?, ?)")
                 .setParameter(1, consumer)
                 .setParameter(2, entry.account)
                 .setParameter(3, entry.key)
                 .setParameter(4, ending)
+                .setParameter(5, transactionId())
                 .executeUpdate();
+    }
+
+    /** MariaDB and MySQL do not tell an unprivileged user their own id of the transaction. */
+    private Object transactionId() {
+        if (registry.getResource(Effects.class) == null) {
+            registry.putResource(Effects.class, UUID.randomUUID().toString());
+        }
+        return registry.getResource(Effects.class);
     }
 
     /** Has no timeout and ignores interrupts, like a careless client. */
