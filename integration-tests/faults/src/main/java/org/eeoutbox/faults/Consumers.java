@@ -39,6 +39,8 @@ record Consumers(
     static final String MIRROR = "mirror";
     static final List<String> OF_LEDGER = List.of(BILLING, SHIPPING);
 
+    static final int ATTEMPTS = 3;
+
     /** The incoming channel through which the application reads its own ledger from a broker. */
     static final String LOOPBACK = Workload.LEDGER + "-loopback";
 
@@ -73,7 +75,7 @@ record Consumers(
         String prefix = "outbox.consumer." + Workload.LEDGER + ".";
         Map<String, String> properties = new HashMap<>();
         properties.put("faults.downstream.port", Integer.toString(downstreamPort));
-        properties.put("outbox.attempts.max", "3");
+        properties.put("outbox.attempts.max", Integer.toString(ATTEMPTS));
         properties.put("outbox.attempts.min-delay", "100ms");
         properties.put("outbox.attempts.max-delay", "1s");
         properties.put(prefix + "slow-after", "1s");

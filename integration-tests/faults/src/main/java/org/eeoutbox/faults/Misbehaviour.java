@@ -31,7 +31,11 @@ record Misbehaviour(Kind kind, int failures, Duration length) {
         /** Every call throws until the incident is resolved. */
         BROKEN(4),
         /** Every call throws until the payload is repaired. */
-        POISON(4);
+        POISON(4),
+        /** Calls its failure permanent, although a later call succeeds. */
+        PERMANENT(4),
+        /** Asks to be called again, more often than an event has attempts. That must not quarantine it. */
+        RETRY_AFTER(4);
 
         private final int perThousand;
 
@@ -50,7 +54,8 @@ record Misbehaviour(Kind kind, int failures, Duration length) {
         Kind drawn = draw(random);
         Kind kind = isPossible(drawn, call) ? drawn : Kind.NONE;
         long millis = kind == Kind.SLOW ? random.nextLong(200, 3_000) : random.nextLong(2_000, 8_000);
-        return new Misbehaviour(kind, random.nextInt(1, 3), Duration.ofMillis(millis));
+        int failures = random.nextInt(1, 3) + (kind == Kind.RETRY_AFTER ? Consumers.ATTEMPTS + 1 : 0);
+        return new Misbehaviour(kind, failures, Duration.ofMillis(millis));
     }
 
     private static Kind draw(SplittableRandom random) {

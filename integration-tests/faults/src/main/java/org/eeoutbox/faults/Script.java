@@ -117,9 +117,12 @@ final class Script implements Downstream.Responder {
         return Optional.ofNullable(incidents.get(new Subject(consumer, key)));
     }
 
-    /** The keys of the events on which a consumer has misbehaved. */
+    /** The keys of the events on which a consumer has misbehaved in a way that may quarantine them. */
     Set<String> misbehavedKeys() {
-        return misbehaved.keySet().stream().map(Subject::key).collect(Collectors.toSet());
+        return misbehaved.entrySet().stream()
+                .filter(each -> each.getValue() != Kind.RETRY_AFTER)
+                .map(each -> each.getKey().key())
+                .collect(Collectors.toSet());
     }
 
     int count(Kind kind) {

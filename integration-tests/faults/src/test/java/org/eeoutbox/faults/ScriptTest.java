@@ -42,6 +42,16 @@ class ScriptTest {
     }
 
     @Test
+    void aRequestedRetryOutlastsTheAttemptsAndExcusesNoQuarantine() throws Exception {
+        for (int i = 0; i <= Consumers.ATTEMPTS; i++) {
+            assertThat(script.respond(first(Kind.RETRY_AFTER))).isEqualTo("retry-after");
+        }
+        assertThat(script.respond(first(Kind.PERMANENT))).isEqualTo("permanent");
+        assertThat(script.misbehavedKeys())
+                .containsExactly(first(Kind.PERMANENT).key());
+    }
+
+    @Test
     void aHangLastsUntilItIsResolved() throws Exception {
         FutureTask<String> response = new FutureTask<>(() -> script.respond(first(Kind.HANG)));
         new Thread(response).start();

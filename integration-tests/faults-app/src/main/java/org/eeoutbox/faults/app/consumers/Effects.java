@@ -11,8 +11,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.UUID;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.faults.app.Posting;
 
 /** The work that all consumers do: call the harness's downstream service, then insert a row. */
@@ -41,10 +44,13 @@ public class Effects {
                 event.type(),
                 Boolean.toString("repaired".equals(entry.text))));
         insert(consumer, entry, ending);
-        if (ending.equals("throw")) {
-            throw new IllegalStateException("The downstream service has rejected " + entry.key);
-        }
-        return ending;
+        String rejection = "The downstream service has rejected " + entry.key;
+        return switch (ending) {
+            case "throw" -> throw new IllegalStateException(rejection);
+            case "permanent" -> throw new PermanentFailureException(rejection);
+            case "retry-after" -> throw new RetryAfterException(rejection, Duration.ofMillis(150));
+            default -> ending;
+        };
     }
 
     /** Inserts the row alone. */
