@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.eeoutbox.Inbox;
+import org.eeoutbox.Outbox;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.tests.Lab;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** From the broker to an effect that happens once, in the same server and database as an outbox. */
 @ArquillianTest
-class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContract {
+class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContract, BatchContract {
 
     private static final String TOPIC = "sales";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -40,6 +41,12 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
 
     @Inject
     Inbox inbox;
+
+    @Inject
+    Outbox outbox;
+
+    @Inject
+    Bookkeeping.Books books;
 
     @Inject
     InboxCounts counts;
@@ -58,6 +65,16 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
     @Override
     public Inbox inbox() {
         return inbox;
+    }
+
+    @Override
+    public Outbox outbox() {
+        return outbox;
+    }
+
+    @Override
+    public Bookkeeping.Books books() {
+        return books;
     }
 
     @Override
@@ -81,6 +98,7 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
         try (Connection connection = Lab.database().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE IF NOT EXISTS invoice (id varchar(36) PRIMARY KEY, sale text)");
+            Deposits.createTables(statement);
         }
         send(record(EARLY, EARLY, EARLY, "1", "0"));
         return Wars.inbox();

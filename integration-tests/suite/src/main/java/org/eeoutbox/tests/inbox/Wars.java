@@ -22,6 +22,13 @@ final class Wars {
                 .config("outbox.source", "/sales")
                 .config("outbox.inbox.strict.order", "reject")
                 .config("outbox.inbox.careful.order", "reject")
+                .config("outbox.attempts.max", "1")
+                .config("outbox.consumer.deposits.batch-size", Integer.toString(Deposits.BATCH_SIZE))
+                // Batches are smaller if calls are slow in relation to this.
+                .config("outbox.consumer.deposits.slow-after", "1h")
+                .config("outbox.channels", Bookkeeping.SLOW_CHANNEL)
+                .config("outbox.consumer.slow-deposits.batch-size", "50")
+                .config("outbox.consumer.slow-deposits.slow-after", "2s")
                 .kafkaChannel("sales", "sales")
                 .kafkaChannel("billed", "billed");
         incoming(war, "sold", "sales", "billing");
