@@ -14,6 +14,9 @@ final class BatchSize {
     /** The mean follows about so many of the latest events. */
     private static final double MEMORY = 16;
 
+    /** A call counts as at most so many batches' time, or a rare hang would keep batches off for long. */
+    private static final double OUTLIER = 4;
+
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
     private final int most;
@@ -38,7 +41,8 @@ final class BatchSize {
     /** A batch or a single delivery has taken so long. */
     synchronized void observe(int events, long nanos) {
         if (most > 1 && events > 0) {
-            meanNanos += ((double) nanos / events - meanNanos) * Math.min(1, events / MEMORY);
+            double each = Math.min((double) nanos / events, OUTLIER * targetNanos);
+            meanNanos += (each - meanNanos) * Math.min(1, events / MEMORY);
             limit = (int) Math.max(1, Math.min(most, targetNanos / Math.max(1, meanNanos)));
         }
     }

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class CallScheduler {
 
     private static final long TICK_NANOS = 100_000_000;
+    private static final Job.Next AGAIN_SOON =
+            Job.Next.retryAfter(Duration.ofSeconds(1).toNanos());
 
     /** A submitter of jobs. Each may keep all threads busy, and they take turns. */
     final class Source {
@@ -204,14 +206,10 @@ final class CallScheduler {
 
     /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
     private void execute(Run run, Executor context) {
-        Job.Next[] next = {Job.Next.retryAfter(Duration.ofSeconds(1).toNanos())};
+        Job.Next[] next = {AGAIN_SOON};
         try {
             Thread.interrupted();
-            context.execute(() -> next[0] = run.task().run(call -> begin(run, call)));
-        } catch (Run.Abandoned e) {
-            next[0] = Job.Next.finish(() -> {});
-        } catch (Run.Postponed e) {
-            // It runs again.
+            context.execute(() -> next[0] = runTask(run));
         } catch (Throwable e) { // Also a checked exception that a container throws undeclared.
             unexpected(e);
         }
@@ -221,6 +219,17 @@ final class CallScheduler {
             finish.run();
         }
         announceCapacity();
+    }
+
+    /** Catches within the container's context, since WildFly wraps whatever leaves that. */
+    private Job.Next runTask(Run run) {
+        try {
+            return run.task().run(call -> begin(run, call));
+        } catch (Run.Abandoned e) {
+            return Job.Next.finish(() -> {});
+        } catch (Run.Postponed e) {
+            return AGAIN_SOON;
+        }
     }
 
     private CallObserver.Ending begin(Run run, Call call) {

@@ -36,6 +36,12 @@ class BatchSizeTest {
     }
 
     @Test
+    void oneHangDoesNotTurnBatchesOff() {
+        observe(1, 600_000);
+        assertThat(size.get()).isEqualTo(4);
+    }
+
+    @Test
     void aPauseLastsAMinute() {
         size.pause();
         now += Duration.ofSeconds(59).toNanos();
