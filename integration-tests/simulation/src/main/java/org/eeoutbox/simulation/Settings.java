@@ -103,6 +103,7 @@ record Settings(
         keys.put(CONSUMER + "spare-threads", dice.of("", "", "0", "1"));
         keys.put(CONSUMER + "attempts.max", dice.of("", "", "1", "3"));
         keys.put(OF_BILLING + "attempts.max", dice.of("", "1", "4"));
+        keys.put(CONSUMER + "batch-size", dice.of("", "", "3", "50"));
         keys.values().removeIf(String::isEmpty);
         return keys;
     }
