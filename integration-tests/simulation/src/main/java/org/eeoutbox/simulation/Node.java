@@ -6,12 +6,15 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
@@ -20,8 +23,10 @@ import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Link;
+import org.eeoutbox.simulation.host.Proxies;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Step;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node: its engines, its threads and its link to the database. Thread-safe. */
@@ -163,9 +168,36 @@ final class Node {
                     .whenComplete((done, failure) -> step.end(failure == null ? Step.Result.OK : Step.Result.FAILED));
         }
 
+        /** A destination that opens a claim takes its events past the publisher. */
         @Override
+        @SuppressWarnings("unchecked") // The parameter of Destination.open.
         public Destination destination(String channel) {
-            return publisher.destination(channel);
+            Destination destination = publisher.destination(channel);
+            return Proxies.of(
+                    Destination.class,
+                    (method, arguments) -> method.getName().equals("open")
+                            ? open(destination, (Supplier<List<List<Claimed>>>) arguments[0])
+                            : Proxies.forward(destination, method, arguments));
+        }
+
+        private Optional<Destination.Sends> open(Destination destination, Supplier<List<List<Claimed>>> chains) {
+            Set<UUID> replays = chains.get().stream()
+                    .flatMap(List::stream)
+                    .filter(Claimed::isReplay)
+                    .map(claimed -> claimed.event().id())
+                    .collect(Collectors.toSet());
+            return destination.open(chains).map(sends -> new Destination.Sends() {
+                @Override
+                public CompletionStage<Void> send(OutboxEvent row) {
+                    Step.Kind kind = replays.contains(row.id()) ? Step.Kind.RESEND : Step.Kind.SEND;
+                    return Recording.this.send(kind, row, sends::send);
+                }
+
+                @Override
+                public void claimEnds() {
+                    sends.claimEnds();
+                }
+            });
         }
 
         @Override

@@ -83,7 +83,10 @@ final class Delivery {
     }
 
     Attempt parked(LocalRow copy, String consumer) {
-        return parked(copy, consumer, RecordedFailure.of(copy.event().message(), consumer));
+        return parked(
+                copy,
+                consumer,
+                RecordedFailure.of(copy.event().message(), consumer).filter(failure -> copy.isUntried()));
     }
 
     /** A recorded failure stands in for the copy's first call. */
@@ -283,10 +286,7 @@ final class Delivery {
         public Result run(CallObserver watch) {
             try {
                 copy.requireUnchanged();
-                return recorded.isPresent()
-                                && parking.get().isUntried(copy.event().id())
-                        ? result(consumer, recorded)
-                        : deliver(watch);
+                return recorded.isPresent() ? result(consumer, recorded) : deliver(watch);
             } catch (RuntimeException e) {
                 // Such as headers that were repaired wrongly.
                 return result(consumer, Optional.of(new Failure(consumer, e)));

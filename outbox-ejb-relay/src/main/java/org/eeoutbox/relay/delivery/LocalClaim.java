@@ -93,8 +93,9 @@ final class LocalClaim implements Destination.Sends {
             Link link = null;
             for (int i = chain.size() - 1; i >= 0; i--) {
                 Claimed claimed = chain.get(i);
-                LocalRow row = new LocalRow(claimed.event(), store, queues);
-                link = new Link(row, delivery, link, !claimed.isRetry() && !claimed.isReplay());
+                boolean untried = !claimed.isRetry() && !claimed.isReplay();
+                LocalRow row = new LocalRow(claimed.event(), store, queues, untried);
+                link = new Link(row, delivery, link, untried);
                 links.put(claimed.event().id(), link);
             }
         }

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -69,7 +70,11 @@ final class LocalDestination implements Destination {
 
     @Override
     public Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
-        return byClaim ? Optional.of(new LocalClaim(chains.get(), store, delivery, this::submit)) : Optional.empty();
+        // Only the claim can tell whether a parked copy is untried: a reservation may move its row before the delivery.
+        boolean parked = ParkingChannel.parse(channel).isPresent();
+        return byClaim || parked
+                ? Optional.of(new LocalClaim(chains.get(), store, delivery, this::submit))
+                : Optional.empty();
     }
 
     CompletionStage<Void> send(OutboxEvent event) {
@@ -98,7 +103,7 @@ final class LocalDestination implements Destination {
 
         @Override
         public int batchable(int most) {
-            return link.batchable(most);
+            return byClaim ? link.batchable(most) : 0;
         }
 
         @Override

@@ -11,17 +11,24 @@ final class LocalRow {
     private final OutboxEvent event;
     private final Supplier<Parking> store;
     private final EmptyQueues queues;
+    private final boolean untried;
     private volatile boolean claimed = true;
 
     LocalRow(OutboxEvent event, Supplier<Parking> store) {
-        this(event, store, EmptyQueues.unknown());
+        this(event, store, EmptyQueues.unknown(), false);
     }
 
     /** The queues are those of the row's claim. */
-    LocalRow(OutboxEvent event, Supplier<Parking> store, EmptyQueues queues) {
+    LocalRow(OutboxEvent event, Supplier<Parking> store, EmptyQueues queues, boolean untried) {
         this.event = event;
         this.store = store;
         this.queues = queues;
+        this.untried = untried;
+    }
+
+    /** Whether its claim has shown that it has neither failed nor been republished or replayed. */
+    boolean isUntried() {
+        return untried;
     }
 
     EmptyQueues queues() {

@@ -72,13 +72,15 @@ public final class ManualDelivery {
     }
 
     /** The kit skips every delay. */
-    private static Attempt withoutWait(Parked copy, LocalRow row) {
+    private Attempt withoutWait(Parked copy, LocalRow row) {
         return copy.delivery()
                 .parked(
                         row,
                         copy.consumer(),
                         RecordedFailure.of(row.event().message(), copy.consumer())
-                                .filter(failure -> failure.cause() instanceof PermanentFailureException));
+                                .filter(failure -> failure.cause() instanceof PermanentFailureException)
+                                .filter(failure ->
+                                        parking.get().isUntried(row.event().id())));
     }
 
     private Delivery of(String channel) {

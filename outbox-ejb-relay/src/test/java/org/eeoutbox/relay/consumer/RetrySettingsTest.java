@@ -13,7 +13,6 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -147,7 +146,7 @@ class RetrySettingsTest {
                 plan(Map.of(ORDERS + ".attempts.min-delay", minDelay)).retries().of("billing");
 
         assertThat(policy.ruleFor(new RetryAfterException("busy", Duration.ofSeconds(seconds)))
-                        .map(RetryPolicy.Rule::retryAfter))
-                .contains(Optional.of(expected));
+                        .flatMap(RetryPolicy.Rule::retryAfter))
+                .contains(expected);
     }
 }

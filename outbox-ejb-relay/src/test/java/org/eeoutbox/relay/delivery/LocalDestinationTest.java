@@ -33,6 +33,8 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.AttributedFailure;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.broker.SendAbortedException;
 import org.junit.jupiter.api.AfterEach;
@@ -247,6 +249,33 @@ class LocalDestinationTest {
 
         unchanged.set(true);
         assertThat(guard.started(TestCalls.of("1"))).isNotNull();
+    }
+
+    @Test
+    void theClaimTellsWhetherAParkedCopyIsUntried() {
+        List<Boolean> untried = new ArrayList<>();
+        LocalDestination destination = new LocalDestination(
+                "orders@billing",
+                scheduler,
+                () -> null,
+                row -> {
+                    untried.add(row.isUntried());
+                    return watch -> new Attempt.Done();
+                },
+                each -> Optional.empty());
+
+        for (Claimed copy : List.of(new Copy(event, 0), new Copy(event, 1))) {
+            destination.open(() -> List.of(List.of(copy))).orElseThrow().send(event);
+        }
+
+        assertThat(untried).containsExactly(true, false);
+    }
+
+    private record Copy(OutboxEvent event, int attempts) implements Claimed {
+        @Override
+        public Optional<RowFault> fault() {
+            return Optional.empty();
+        }
     }
 
     @Test

@@ -7,16 +7,16 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /** Implements or wraps wide platform interfaces. */
-final class Proxies {
+public final class Proxies {
 
-    interface Calls {
+    public interface Calls {
         @Nullable
         Object call(Method method, Object[] arguments) throws Throwable;
     }
 
     private Proxies() {}
 
-    static <T> T of(Class<T> type, Calls calls) {
+    public static <T> T of(Class<T> type, Calls calls) {
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "equals" -> proxy == arguments[0];
             case "hashCode" -> System.identityHashCode(proxy);
@@ -26,7 +26,7 @@ final class Proxies {
         return type.cast(Proxy.newProxyInstance(Proxies.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    static @Nullable Object forward(Object target, Method method, Object[] arguments) throws Throwable {
+    public static @Nullable Object forward(Object target, Method method, Object[] arguments) throws Throwable {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {

@@ -44,7 +44,20 @@ record Removals(Facts facts) {
                 && send.consumer != null
                 && Objects.equals(send.event, removal.event)
                 && send.rowCreated.isAfter(removal.endedAt.plus(ROUNDING))
-                && !mayReturn(requireNonNull(send.event), removal);
+                && !mayReturn(requireNonNull(send.event), removal)
+                && !mayBeHandedOver(send);
+    }
+
+    /** A consumer that is added later gets its copy from another consumer's, which is judged on its own. */
+    private boolean mayBeHandedOver(Step send) {
+        Event event = requireNonNull(send.event);
+        return !facts.wasDeployed(requireNonNull(send.consumer), event)
+                && facts.history()
+                        .has(step -> step.isSend()
+                                && step.isAbout(event)
+                                && step.consumer != null
+                                && step.consumer != send.consumer
+                                && step.start < send.start);
     }
 
     /** An event has other sources than the removed row: the broker, the original of a copy, and the history. */
