@@ -2,6 +2,7 @@ package org.eeoutbox.testing.junit;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public final class Retried {
 
     private static final Map<String, Queue<Exception>> FAILURES = new ConcurrentHashMap<>();
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
+
+    static volatile Instant lastFailure = Instant.MIN;
 
     @ConsumedEvent(type = "paid")
     public record Paid(String name) {}
@@ -93,6 +96,7 @@ public final class Retried {
         Exception failure =
                 FAILURES.getOrDefault(effect, new ConcurrentLinkedQueue<>()).poll();
         if (failure != null) {
+            lastFailure = Instant.now();
             throw failure;
         }
     }

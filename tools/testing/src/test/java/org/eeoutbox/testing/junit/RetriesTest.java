@@ -138,6 +138,12 @@ class RetriesTest {
 
         assertThat(rows("outbox_waiting")).containsExactly("orders 1 IllegalStateException");
         assertThat(Effects.all()).isEmpty();
+        // The wait counts from the failure, and not from the start of the claim's transaction.
+        String due = Effects.strings(
+                        "SELECT CAST(EXTRACT(EPOCH FROM available_at) * 1000 AS bigint) FROM outbox_waiting")
+                .get(0);
+        assertThat(Long.parseLong(due))
+                .isGreaterThanOrEqualTo(Retried.lastFailure.plus(HOUR).toEpochMilli() - 2);
     }
 
     @Test
