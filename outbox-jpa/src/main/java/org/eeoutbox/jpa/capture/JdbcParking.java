@@ -61,6 +61,11 @@ public final class JdbcParking implements Parking {
     @Override
     public Set<AggregateKey> withoutQueue(Set<AggregateKey> aggregates) {
         return read(sql -> {
+            if (aggregates.isEmpty()
+                    || !ParkedQueues.mayExistOn(
+                            sql, aggregates.iterator().next().channel())) {
+                return aggregates;
+            }
             Set<AggregateKey> empty = new HashSet<>(aggregates);
             for (List<AggregateKey> keys :
                     aggregates.stream().collect(groupingBy(AggregateKey::type)).values()) {

@@ -3,8 +3,10 @@ package org.eeoutbox.jpa.inbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.RelayedEvent;
@@ -19,6 +21,7 @@ final class Headers {
     static final List<HeaderReader> TRANSPORTS =
             List.of(KAFKA, new AmqpReader(), new CloudEventReader(), new JmsReader());
     private static final HeaderReader GENERIC = new GenericReader();
+    private static final Map<Class<?>, Optional<HeaderReader>> BY_TYPE = new ConcurrentHashMap<>();
 
     private Headers() {}
 
@@ -35,7 +38,9 @@ final class Headers {
     }
 
     static Optional<HeaderReader> transport(Class<?> type) {
-        return TRANSPORTS.stream().filter(reader -> reader.reads(type)).findFirst();
+        return BY_TYPE.computeIfAbsent(
+                type,
+                key -> TRANSPORTS.stream().filter(reader -> reader.reads(key)).findFirst());
     }
 
     /** The event that a value describes; empty if it does not. */

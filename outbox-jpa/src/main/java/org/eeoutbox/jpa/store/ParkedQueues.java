@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -23,16 +24,29 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
     /** Beyond this, long queues might hide short ones. */
     private static final int MAX_ROWS = 1_000;
 
-    /** No aggregate has this id. */
+    /** Parking creates a counter, and one with unpublished events is deleted only after the floor has been raised. */
+    private static final String FLOOR = "SELECT '' FROM outbox_schema WHERE version < 0 AND applied_at > ?";
+
+    /** What the floor's row selects. No aggregate has this id. */
     private static final String ANY = "";
+
+    /** Far cheaper than a list of ids, and enough for a consumer that has never failed. MIN always uses the primary key. */
+    public static boolean mayExistOn(Sql sql, String channel) throws SQLException {
+        return sql
+                .strings(
+                        "SELECT MIN(aggregatetype) FROM outbox_aggregate WHERE channel = ? UNION ALL " + FLOOR,
+                        channel,
+                        Instant.EPOCH)
+                .stream()
+                .anyMatch(Objects::nonNull);
+    }
 
     /** Returns the ids that have a queue, and perhaps more. */
     public Set<String> mayExist(Collection<String> ids) throws SQLException {
         Set<String> parked = new HashSet<>(strings(
                 held(ids),
                 select("outbox_aggregate WHERE channel = ?", ids),
-                new Where(
-                        "SELECT '' FROM outbox_schema WHERE version < 0 AND applied_at > ?", List.of(Instant.EPOCH))));
+                new Where(FLOOR, List.of(Instant.EPOCH))));
         Set<String> candidates = parked.contains(ANY) ? Set.copyOf(ids) : parked;
         if (candidates.isEmpty()) {
             return candidates;
