@@ -32,7 +32,7 @@ public final class KnownKeys {
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
             Pattern.compile("OUTBOX_(CHANNEL_.+_(FORMAT|MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
-                    + "|CONSUMER_.+_(ATTEMPTS_(MAX|MIN_DELAY|MAX_DELAY)|PERMANENT_FAILURES|RETRY_AFTER)"
+                    + "|CONSUMER_.+_(ATTEMPTS_(MAX|MIN_DELAY|MAX_DELAY)|PERMANENT_FAILURES|RETRY_AFTER|BATCH_SIZE)"
                     + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE|CONCURRENCY|SLOW_AFTER|SPARE_THREADS|TIMEOUT))");
 
     private static final List<String> KEYS = List.of(
@@ -57,12 +57,12 @@ public final class KnownKeys {
             "outbox.consumer.<channel>.attempts.max",
             "outbox.consumer.<channel>.attempts.max-delay",
             "outbox.consumer.<channel>.attempts.min-delay",
+            "outbox.consumer.<channel>.batch-size",
             "outbox.consumer.<channel>.concurrency",
             "outbox.consumer.<channel>.on-failure",
             "outbox.consumer.<channel>.permanent-failures",
             "outbox.consumer.<channel>.retry-after",
             "outbox.consumer.<channel>.slow-after",
-            "outbox.consumer.<channel>.batch-size",
             "outbox.consumer.<channel>.spare-threads",
             "outbox.consumer.<channel>.timeout",
             "outbox.consumer.<channel>.unknown-types",

@@ -46,6 +46,7 @@ class KnownKeysTest {
     void aKeyThatWasGuessedFromAnEnvironmentVariableIsNoStranger() {
         assertThat(strangers("OUTBOX_RELAY_MAX_HOLD")).isEmpty();
         assertThat(strangers("OUTBOX_CHANNEL_MY_ORDERS_MAX_RATE")).isEmpty();
+        assertThat(strangers("OUTBOX_CONSUMER_MY_ORDERS_BATCH_SIZE")).isEmpty();
         assertThat(strangers("OUTBOX_SERVICE_HOST")).isEmpty();
         assertThat(strangers("OUTBOX_PORT_8080_TCP_ADDR")).isEmpty();
         assertThat(strangers("OUTBOX_SHARD")).singleElement().asString().contains("'outbox.shards'");
