@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.eeoutbox.internal.consumer.Timestamps;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @Incoming("orders")
  * @Idempotent("billing")
  * public void on(OrderPlaced event, EventMetadata metadata) {
- *     bill(event, metadata.header("tenant").orElseThrow());
+ *     bill(event, metadata.header("region").orElseThrow());
  * }
  * }</pre>
  *
@@ -73,7 +74,8 @@ public interface EventMetadata {
                 "partitionkey",
                 "channel",
                 "sequence",
-                "previoussequence")) {
+                "previoussequence",
+                TenantNames.ATTRIBUTE)) {
             attribute(name).ifPresent(value -> found.put(name, value));
         }
         return found;
@@ -129,6 +131,15 @@ public interface EventMetadata {
      */
     default Optional<String> aggregateId() {
         return attribute("subject");
+    }
+
+    /**
+     * Names the {@linkplain org.eeoutbox.spi.Tenants tenant} that has fired the event.
+     *
+     * @return the attribute {@code outboxtenant}; empty if the producer is not tenant-aware
+     */
+    default Optional<String> tenant() {
+        return attribute(TenantNames.ATTRIBUTE);
     }
 
     /**

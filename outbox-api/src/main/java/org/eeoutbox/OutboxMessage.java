@@ -272,8 +272,8 @@ public final class OutboxMessage {
     public static final class Builder {
 
         private final String aggregateType;
-        private final String aggregateId;
         private final Map<String, String> headers = new TreeMap<>();
+        private String aggregateId;
         private String type;
         private int version = 1;
         private boolean ordered = true;
@@ -297,6 +297,17 @@ public final class OutboxMessage {
          */
         public Builder type(String type) {
             this.type = type;
+            return this;
+        }
+
+        /**
+         * Replaces the aggregate's id, for a copy that is about another aggregate of the same type.
+         *
+         * @param aggregateId 1 to {@value OutboxMessage#MAX_AGGREGATE_ID} characters
+         * @return this builder
+         */
+        public Builder aggregateId(String aggregateId) {
+            this.aggregateId = aggregateId;
             return this;
         }
 

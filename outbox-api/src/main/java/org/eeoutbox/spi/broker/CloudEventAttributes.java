@@ -9,6 +9,7 @@ import java.util.zip.CRC32C;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.SharedPayload;
+import org.eeoutbox.internal.tenant.TenantNames;
 
 /**
  * Lists the CloudEvents 1.0 attributes of events, by bare name ({@code id}, not {@code ce_id}). Immutable.
@@ -18,6 +19,9 @@ import org.eeoutbox.internal.payload.SharedPayload;
  * {@code aggregatetype}, {@code schemaversion} and {@code availableat}, the due time of a scheduled event, are the outbox's
  * own. The application's
  * {@linkplain OutboxMessage#extensions extensions} are included.
+ *
+ * <p>A {@linkplain org.eeoutbox.spi.Tenants tenant's} event names it in {@code outboxtenant}, at the end of {@code source}
+ * and at the start of {@code partitionkey}.
  */
 public final class CloudEventAttributes {
 
@@ -82,10 +86,10 @@ public final class CloudEventAttributes {
         OutboxMessage message = event.message();
         to.accept("specversion", "1.0");
         to.accept("id", event.id().toString());
-        to.accept("source", source);
+        to.accept("source", TenantNames.of(message).map(tenant -> TenantNames.source(source, tenant)).orElse(source));
         to.accept("type", message.type());
         to.accept("time", event.occurredAt().toString());
-        to.accept("subject", message.aggregateId());
+        to.accept("subject", TenantNames.plainId(message));
         to.accept("aggregatetype", message.aggregateType());
         to.accept("schemaversion", Integer.toString(message.version()));
         to.accept("partitionkey", message.aggregateId());

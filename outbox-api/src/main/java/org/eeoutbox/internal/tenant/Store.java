@@ -1,0 +1,37 @@
+package org.eeoutbox.internal.tenant;
+
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.spi.Backlog;
+import org.eeoutbox.spi.Housekeeping;
+import org.eeoutbox.spi.OutboxStore;
+
+/** One set of outbox tables. It holds no thread and no connection, and only its parts reach the database. Thread-safe. */
+public interface Store {
+
+    /** Its key in {@link org.eeoutbox.spi.Tenants#stores}, or {@link org.eeoutbox.spi.Tenants#DEFAULT_STORE}. */
+    String name();
+
+    /** The relay's view of the tables. */
+    OutboxStore outbox();
+
+    /** What the gauges and health read. */
+    Backlog backlog();
+
+    /** Retention. */
+    Housekeeping housekeeping();
+
+    /** The consumers' parked events. */
+    Parking parking();
+
+    /**
+     * Checks the tables, creates or migrates them where {@code outbox.schema} allows it, and registers the application.
+     * Call it outside any JTA transaction; it can be repeated.
+     *
+     * @throws org.eeoutbox.OutboxConfigurationException if the tables do not fit
+     * @throws org.eeoutbox.OutboxStoreException if the database is unavailable
+     */
+    void check();
+
+    /** Whether the data source supplies a working connection to a database that is not read-only. May block. */
+    boolean isAvailable();
+}

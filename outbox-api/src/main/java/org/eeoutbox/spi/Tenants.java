@@ -1,0 +1,106 @@
+package org.eeoutbox.spi;
+
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Makes the outbox tenant-aware. An application has at most one CDI bean of this type, which must be thread-safe:
+ *
+ * <pre>{@code
+ * @ApplicationScoped
+ * public class ShopTenants implements Tenants {
+ *     public Optional<String> current() {
+ *         return Optional.ofNullable(TenantContext.get());
+ *     }
+ *
+ *     public boolean exists(String tenant) {
+ *         return Set.of("acme", "globex").contains(tenant);
+ *     }
+ *
+ *     public void runAs(String tenant, Runnable call) {
+ *         String before = TenantContext.get();
+ *         TenantContext.set(tenant);
+ *         try {
+ *             call.run();
+ *         } finally {
+ *             TenantContext.set(before);
+ *         }
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>Each event is stored with the tenant that fired it, and each typed consumer runs as its event's tenant. Tenants
+ * with equal aggregate ids have separate aggregates. A tenant's name is any text of 1 to {@value #MAX_NAME} characters
+ * that is not blank and has no control character. Names are compared exactly.
+ */
+@NullMarked
+public interface Tenants {
+
+    /** The most characters in the name of a tenant or a store. */
+    int MAX_NAME = 64;
+
+    /** The name of the store in the data source of the outbox's persistence unit. */
+    String DEFAULT_STORE = "default";
+
+    /**
+     * Names the tenant of the calling thread. Asked whenever an event is fired or cancelled, which fails without one.
+     * For work that belongs to no customer, return a name of its own, such as {@code system}.
+     *
+     * @return empty if the thread has no tenant
+     */
+    Optional<String> current();
+
+    /**
+     * Checks the tenant of a delivered event, whose name may come from any producer. Asked for each delivery, outside
+     * any transaction. An event of an unknown tenant fails like any other, and is never skipped.
+     *
+     * @param tenant a valid name
+     * @return whether {@link #runAs} can enter it
+     */
+    boolean exists(String tenant);
+
+    /**
+     * Runs a call as a tenant, on the calling thread, and restores the thread's state afterwards. Called before the
+     * inbox, the transaction and every interceptor of a consumer. Whatever the call throws must pass through.
+     *
+     * @param tenant one that {@link #exists}
+     * @param call to be run once; {@link #current} must name the tenant meanwhile
+     */
+    void runAs(String tenant, Runnable call);
+
+    /**
+     * Finds the tenant of an event that carries none: one that is older than this bean, or from another producer.
+     *
+     * @param event its attributes and headers
+     * @return the same answer at each delivery; empty by default, so that the event fails and is kept
+     */
+    default Optional<String> derive(EventMetadata event) {
+        return Optional.empty();
+    }
+
+    /**
+     * Lists the databases that have outbox tables of their own, besides the default store. Asked at the start and then
+     * every few seconds, so stores can be added and removed while the application runs. If this throws, the last list
+     * stays in force. All stores have the same kind of database and the same schema name.
+     *
+     * @return data sources by the stores' names; empty by default
+     */
+    default Map<String, DataSource> stores() {
+        return Map.of();
+    }
+
+    /**
+     * Names the store in the database to which the persistence unit routes a tenant. Override it where several tenants
+     * share a listed store.
+     *
+     * @param tenant a tenant's name
+     * @return a key of {@link #stores}, or {@link #DEFAULT_STORE}; by default empty, which means the store that is
+     *     listed under the tenant's name, or the default store if none has ever been
+     */
+    default Optional<String> storeOf(String tenant) {
+        return Optional.empty();
+    }
+}
