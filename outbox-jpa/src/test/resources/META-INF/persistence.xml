@@ -14,4 +14,14 @@
       <property name="hibernate.order_inserts" value="true"/>
     </properties>
   </persistence-unit>
+  <persistence-unit name="multitenant" transaction-type="RESOURCE_LOCAL">
+    <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+    <class>org.eeoutbox.jpa.capture.MultitenantTest$Invoice</class>
+    <class>org.eeoutbox.jpa.capture.MultitenantTest$Receipt</class>
+    <exclude-unlisted-classes>true</exclude-unlisted-classes>
+    <validation-mode>NONE</validation-mode>
+    <properties>
+      <property name="eclipselink.weaving" value="false"/>
+    </properties>
+  </persistence-unit>
 </persistence>

@@ -25,8 +25,9 @@ import org.xml.sax.SAXException;
  * @param name the unit's name
  * @param dataSource the JNDI name of its JTA data source; the platform's default if it names none
  * @param generatesTables whether the provider creates or drops the tables of entities
+ * @param namesTenantResolver whether it has Hibernate's property for that
  */
-record PersistenceUnit(String name, String dataSource, boolean generatesTables) {
+record PersistenceUnit(String name, String dataSource, boolean generatesTables, boolean namesTenantResolver) {
 
     private static final String MAPPING_FILE = "META-INF/outbox-orm.xml";
     private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
@@ -76,7 +77,8 @@ record PersistenceUnit(String name, String dataSource, boolean generatesTables) 
         return new PersistenceUnit(
                 name,
                 sources.isEmpty() || sources.get(0).isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0),
-                generation.generatesTables());
+                generation.generatesTables(),
+                properties(unit).containsKey("hibernate.tenant_identifier_resolver"));
     }
 
     private static Element parse(URL url) throws IOException, SAXException, ParserConfigurationException {

@@ -114,7 +114,9 @@ public interface TransactionSql extends CallerSql {
         private Query prepare(String sql, Object... parameters) {
             Query query = em.createNativeQuery(sql)
                     .setFlushMode(FlushModeType.COMMIT)
-                    .setHint("org.hibernate.query.native.spaces", "outbox_event,outbox_aggregate,outbox_inbox");
+                    .setHint("org.hibernate.query.native.spaces", "outbox_event,outbox_aggregate,outbox_inbox")
+                    // A unit with a @Multitenant entity rejects native queries that lack this.
+                    .setHint("eclipselink.jdbc.allow-native-sql-query", true);
             if (timeoutSeconds > 0) {
                 query.setHint("jakarta.persistence.query.timeout", timeoutSeconds * 1000);
             }

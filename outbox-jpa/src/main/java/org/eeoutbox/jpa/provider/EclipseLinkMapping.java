@@ -74,11 +74,14 @@ final class EclipseLinkMapping {
 
     /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */
     private void insertBy(String insert, Schema schema) throws ReflectiveOperationException {
+        Object queries = get(descriptor, "getQueryManager");
         call(
-                get(descriptor, "getQueryManager"),
+                queries,
                 "setInsertSQLString",
                 String.class,
                 schema.captureContext().text(insert));
+        // One @Multitenant entity makes the unit reject native SQL. Only this statement is exempted.
+        call(get(queries, "getInsertQuery"), "setAllowNativeSQLQuery", Boolean.class, true);
     }
 
     private static String plainInsert(Dialect dialect) {

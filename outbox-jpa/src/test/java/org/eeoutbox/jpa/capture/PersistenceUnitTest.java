@@ -25,7 +25,7 @@ class PersistenceUnitTest {
     void isTheUnitThatIncludesTheMappingFile() throws IOException {
         PersistenceUnit unit =
                 find(unit("a", "", "") + unit("b", "", "<jta-data-source>jdbc/b</jta-data-source>" + MAPPING));
-        assertThat(unit).isEqualTo(new PersistenceUnit("b", "jdbc/b", false));
+        assertThat(unit).isEqualTo(new PersistenceUnit("b", "jdbc/b", false, false));
     }
 
     @Test
