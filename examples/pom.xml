@@ -21,6 +21,7 @@
     <module>orders</module>
     <module>billing</module>
     <module>recipes</module>
+    <module>tenants</module>
     <module>demo</module>
   </modules>
 </project>
