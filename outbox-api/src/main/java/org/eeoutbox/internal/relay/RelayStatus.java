@@ -37,6 +37,22 @@ public interface RelayStatus {
     }
 
     /**
+     * Reports on the listed stores, without reaching their databases.
+     *
+     * @return by name; the default store is not among them
+     */
+    default List<StoreStatus> stores() {
+        return List.of();
+    }
+
+    /**
+     * Has a listed store polled soon, even if it is idle. For operations that change its events. Never blocks.
+     *
+     * @param store its name; any other is ignored
+     */
+    default void poll(String store) {}
+
+    /**
      * One channel on this node.
      *
      * @param problem why it cannot publish, if so
