@@ -19,6 +19,20 @@ public interface Backlog {
     Map<String, Standing> read(Set<String> channels);
 
     /**
+     * Finds when the next scheduled event or retry is due, so that a store that is otherwise idle is polled in time.
+     *
+     * @param channels the channels to look at; paused ones may be left out
+     * @return at most the time until then, by the database's clock, and not negative; empty if no event waits for a time. By
+     *     default zero while any event waits
+     * @throws org.eeoutbox.OutboxStoreException if the database fails
+     */
+    default Optional<Duration> untilDue(Set<String> channels) {
+        return read(channels).values().stream().anyMatch(each -> each.pending() + each.waiting() > 0)
+                ? Optional.of(Duration.ZERO)
+                : Optional.empty();
+    }
+
+    /**
      * What stands in the tables of one channel, of all nodes together.
      *
      * @param pending events that may leave now, including waiting ones that are due; where they are many, an estimate

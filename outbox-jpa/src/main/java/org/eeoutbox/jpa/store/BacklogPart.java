@@ -43,6 +43,14 @@ record BacklogPart(Kind kind, String channel, int shard) {
                 .collect(Collectors.joining(" UNION ALL "));
     }
 
+    /** One row per part of waiting events: its first due time, if any, and the current time. Each takes its channel once. */
+    static String firstDueQuery(Syntax syntax, List<BacklogPart> parts) {
+        return parts.stream()
+                .map(part -> syntax.selectValues(
+                        "(SELECT available_at" + part.byTime("IS NOT NULL") + syntax.limit(1) + "), CURRENT_TIMESTAMP"))
+                .collect(Collectors.joining(" UNION ALL "));
+    }
+
     private String query(Syntax syntax, int index) {
         return switch (kind) {
             case PENDING -> pending(syntax, index);

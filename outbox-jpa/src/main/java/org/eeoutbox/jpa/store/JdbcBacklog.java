@@ -92,6 +92,33 @@ public final class JdbcBacklog implements Backlog {
         return standings;
     }
 
+    @Override
+    public Optional<Duration> untilDue(Set<String> channels) {
+        if (channels.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Count> counts = new TreeMap<>();
+        channels.forEach(channel -> counts.put(channel, new Count()));
+        Syntax syntax = schema.context(dataSource).syntax();
+        List<BacklogPart> parts = survey(counts).stream()
+                .filter(part -> part.kind() == Kind.WAITING && !requireNonNull(counts.get(part.channel())).paused)
+                .toList();
+        List<Duration> times = new ArrayList<>();
+        for (int from = 0; from < parts.size(); from += PARTS_PER_STATEMENT) {
+            List<BacklogPart> some = parts.subList(from, Math.min(parts.size(), from + PARTS_PER_STATEMENT));
+            query(
+                    row -> {
+                        Instant due = syntax.instant(row, 1);
+                        if (due != null) {
+                            times.add(Duration.between(requireNonNull(syntax.instant(row, 2)), due));
+                        }
+                    },
+                    BacklogPart.firstDueQuery(syntax, some),
+                    some.stream().map(BacklogPart::channel).toArray());
+        }
+        return times.stream().min(Duration::compareTo).map(time -> time.isNegative() ? Duration.ZERO : time);
+    }
+
     /** Notes which channels are paused, and returns the parts that have rows. Those that are not registered may have some. */
     private List<BacklogPart> survey(Map<String, Count> counts) {
         List<BacklogPart> parts = new ArrayList<>();

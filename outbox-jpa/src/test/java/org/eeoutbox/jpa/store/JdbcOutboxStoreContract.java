@@ -367,6 +367,30 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                 .isEmpty();
     }
 
+    @Test
+    void theBacklogKnowsWhenTheNextWaitingEventIsDue() throws SQLException {
+        Set<String> channels = Set.of("orders", "billing", "unheard-of");
+        insert("orders", 3, "a", 1, "a1");
+        insert("orders", 3, "a", 2, "a2");
+        assertThat(backlog().untilDue(channels)).isEmpty();
+
+        Claim claim = store.claim(SHARD, LIMITS).orElseThrow();
+        Optional<Duration> day = Optional.of(Duration.ofDays(1));
+        claim.settle(new Outcome(List.of(), List.of(new Failed(claim.events().get(0), true, "kind", "x", day, true))));
+        store.claim(SHARD, LIMITS).orElseThrow().settle(Outcome.NONE);
+        assertThat(waiting()).containsExactlyInAnyOrder("a1", "a2");
+        assertThat(backlog().untilDue(channels))
+                .hasValueSatisfying(
+                        time -> assertThat(time).isBetween(Duration.ofMinutes(1430), Duration.ofMinutes(1441)));
+        assertThat(backlog().untilDue(Set.of("billing"))).isEmpty();
+
+        execute(
+                "UPDATE outbox_waiting SET shard = -1, available_at = '2020-01-01 00:00:00' WHERE available_at IS NOT NULL");
+        assertThat(backlog().untilDue(channels)).contains(Duration.ZERO);
+        pause("orders", true);
+        assertThat(backlog().untilDue(channels)).isEmpty();
+    }
+
     /** As after a release that has given a channel another name. */
     @Test
     void eventsOfAChannelThatNobodyServesAnyMoreAreNoticed() throws SQLException {
