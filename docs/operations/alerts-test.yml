@@ -8,6 +8,7 @@ tests:
       - {series: 'outbox_oldest_age_seconds{channel="orders", instance="a"}', values: '0+1x120'}
       - {series: 'outbox_backlog{channel="orders", instance="a"}', values: '20000-100x120'}
       - {series: 'outbox_breaker_open{channel="orders", instance="a"}', values: '0x120'}
+      - {series: 'outbox_stores_failing{instance="a"}', values: '0x120'}
       - {series: 'outbox_quarantine{channel="orders", instance="a"}', values: '0x120'}
       - {series: 'outbox_blocked_aggregates{channel="orders", instance="a"}', values: '5x120'}
       - {series: 'outbox_publish_failures_total{channel="orders", kind="TimeoutException"}', values: '0+30x120'}
@@ -25,6 +26,7 @@ tests:
       - {eval_time: 110m, alertname: OutboxNobodyPublishes}
       - {eval_time: 110m, alertname: OutboxBacklogGrows}
       - {eval_time: 110m, alertname: OutboxChannelIsDown}
+      - {eval_time: 110m, alertname: OutboxStoreFails}
       - {eval_time: 110m, alertname: OutboxEventInQuarantine}
       - {eval_time: 110m, alertname: OutboxAggregatesStandStill}
       - {eval_time: 110m, alertname: OutboxPublishFailures}
@@ -43,6 +45,7 @@ tests:
       - {series: 'outbox_backlog{channel="orders", instance="a"}', values: '0+1000x120'}
       - {series: 'outbox_backlog{channel="orders", instance="b"}', values: '0+1000x120'}
       - {series: 'outbox_breaker_open{channel="orders", instance="a"}', values: '1x120'}
+      - {series: 'outbox_stores_failing{instance="a"}', values: '2x120'}
       - {series: 'outbox_quarantine{channel="orders", instance="a"}', values: '1x120'}
       - {series: 'outbox_blocked_aggregates{channel="orders", instance="a"}', values: '500x120'}
       - {series: 'outbox_publish_failures_total{channel="orders", kind="TimeoutException"}', values: '0+120x120'}
@@ -64,6 +67,7 @@ tests:
           - {labels: '{alertname="OutboxNobodyPublishes"}', value: 1}
           - {labels: '{alertname="OutboxBacklogGrows"}', value: 1}
           - {labels: '{alertname="OutboxChannelIsDown"}', value: 1}
+          - {labels: '{alertname="OutboxStoreFails"}', value: 1}
           - {labels: '{alertname="OutboxEventInQuarantine"}', value: 1}
           - {labels: '{alertname="OutboxAggregatesStandStill"}', value: 1}
           - {labels: '{alertname="OutboxPublishFailures"}', value: 1}

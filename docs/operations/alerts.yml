@@ -33,6 +33,13 @@ groups:
         annotations:
           summary: "Channel {{ $labels.channel }} is unavailable."
           runbook_url: "docs/operations/runbook.md#outage"
+      - alert: OutboxStoreFails
+        expr: max(outbox_stores_failing) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} of the tenants' databases cannot be used; their events are not published."
+          runbook_url: "docs/operations/runbook.md#a-tenants-database-fails"
       - alert: OutboxEventInQuarantine
         expr: max by (channel) (outbox_quarantine) > 0
         labels: {severity: warning}

@@ -83,6 +83,7 @@ public final class KnownKeys {
             "outbox.relay.batch-size",
             "outbox.relay.datasource",
             "outbox.relay.heartbeat",
+            "outbox.relay.idle-poll",
             "outbox.relay.max-hold",
             "outbox.relay.retry.max-delay",
             "outbox.relay.retry.min-delay",

@@ -102,7 +102,34 @@ public enum RelayLog implements LogMessage {
             240,
             Level.WARNING,
             "Channel '%s' is stopping with %s unacked events; they stay in the outbox and may be "
-                    + "published twice.");
+                    + "published twice."),
+    /** The application lists a store. */
+    STORE_ADDED(270, Level.INFO, "Store '%s' was added."),
+    /** A listed store's database fails or hangs. */
+    STORE_UNAVAILABLE(271, Level.WARNING, "Store '%s' is unavailable and will be retried; its events wait: %s%s"),
+    /** A listed store's tables do not fit. */
+    STORE_MISCONFIGURED(272, Level.ERROR, "Store '%s' cannot be used and will be checked again; its events wait: %s%s"),
+    /** It works again. */
+    STORE_AVAILABLE(273, Level.INFO, "Store '%s' is available again."),
+    /** The application no longer lists a store. */
+    STORE_REMOVED(274, Level.INFO, "Store '%s' was removed. %s"),
+    /** A removed store still has events. */
+    STORE_REMOVED_WITH_EVENTS(
+            275,
+            Level.WARNING,
+            "Store '%s' was removed with %s unpublished events (%s pending, %s waiting, %s quarantined). They stay in"
+                    + " its tables; list it again to publish them."),
+    /** A removed store may still have events. */
+    STORE_REMOVED_UNREAD(
+            276,
+            Level.WARNING,
+            "Store '%s' was removed, and its unpublished events could not be counted. If it has any, list it again"
+                    + " to publish them. Cause: %s"),
+    /** The application's bean does not return. */
+    STORE_LIST_HANGS(
+            277,
+            Level.WARNING,
+            "Tenants.stores() has not returned for %s s. Until it does, the last list of stores stays in force.");
 
     private final Definition definition;
 
@@ -113,5 +140,15 @@ public enum RelayLog implements LogMessage {
     @Override
     public Definition definition() {
         return definition;
+    }
+
+    /** The same message, beginning with the name of the listed store that it is about. */
+    public LogMessage inStore(String store) {
+        Definition named = new Definition(
+                definition.logger(),
+                definition.id(),
+                definition.level(),
+                "Store '" + store.replace("%", "%%") + "': " + definition.format());
+        return () -> named;
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.internal.relay;
 
 import org.eeoutbox.spi.CapturedEvents;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,6 +9,17 @@ import org.jspecify.annotations.NullMarked;
  * context for each one that runs outside a request.
  *
  * @param captured what the transaction has stored
+ * @param store the name of the store that has the events
  */
 @NullMarked
-public record CommittedEvents(CapturedEvents captured) {}
+public record CommittedEvents(CapturedEvents captured, String store) {
+
+    /**
+     * Events of the default store.
+     *
+     * @param captured what the transaction has stored
+     */
+    public CommittedEvents(CapturedEvents captured) {
+        this(captured, Tenants.DEFAULT_STORE);
+    }
+}

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
@@ -19,6 +20,7 @@ import org.eeoutbox.relay.health.HealthSettings;
  *
  * @param relay how the relay works
  * @param heartbeat how often it looks at the tables unasked
+ * @param idlePoll how often it polls a listed store that is idle; if empty, that follows from their number
  * @param stopGrace how long it waits for the broker's answers when it stops
  * @param source the CloudEvents source of all events; a URI reference, not empty
  * @param health how its health is judged
@@ -27,6 +29,7 @@ import org.eeoutbox.relay.health.HealthSettings;
 public record RelaySettings(
         RelayConfig relay,
         Duration heartbeat,
+        Optional<Duration> idlePoll,
         Duration stopGrace,
         String source,
         HealthSettings health,
@@ -81,11 +84,18 @@ public record RelaySettings(
                 relay,
                 settings.duration(
                         "outbox.relay.heartbeat", Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMinutes(1)),
+                idlePoll(settings),
                 settings.duration(
                         "outbox.relay.stop-grace", Duration.ofSeconds(10), Duration.ZERO, Duration.ofMinutes(10)),
                 source(settings),
                 health(settings),
                 settings.flag("outbox.relay.throttle", true));
+    }
+
+    private static Optional<Duration> idlePoll(ConfigReader settings) {
+        String key = "outbox.relay.idle-poll";
+        Duration min = Duration.ofMillis(100);
+        return settings.text(key).map(set -> settings.duration(key, min, min, Duration.ofMinutes(10)));
     }
 
     private static HealthSettings health(ConfigReader settings) {

@@ -6,7 +6,9 @@ import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Relay;
+import org.eeoutbox.relay.stores.ListedStores;
 import org.eeoutbox.spi.CapturedEvents;
+import org.eeoutbox.spi.Tenants;
 
 /**
  * Wakes the relay when a transaction of this server has committed events, never after a rollback, and when the
@@ -17,9 +19,14 @@ class CommitSignal {
 
     private volatile Relay relay;
     private volatile AdaptiveThrottle throttle;
+    private volatile ListedStores listed;
 
     void connect(Relay newRelay) {
         relay = newRelay;
+    }
+
+    void connectListed(ListedStores stores) {
+        listed = stores;
     }
 
     void reportTo(AdaptiveThrottle newThrottle) {
@@ -28,6 +35,13 @@ class CommitSignal {
 
     void committed(@Observes CommittedEvents committed) {
         CapturedEvents captured = committed.captured();
+        if (!Tenants.DEFAULT_STORE.equals(committed.store())) {
+            ListedStores others = listed;
+            if (others != null) {
+                others.committed(committed.store(), captured);
+            }
+            return;
+        }
         AdaptiveThrottle adapting = throttle;
         if (adapting != null) {
             captured.commitTime().ifPresent(time -> adapting.committed(time.toNanos(), captured.count()));

@@ -8,10 +8,12 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -31,9 +33,20 @@ final class LoggingListener implements RelayListener {
 
     private final LongSupplier clock;
     private final LogLimiter limiter;
+    private final Function<RelayLog, LogMessage> named;
     private final Map<String, Trouble> troubles = new ConcurrentHashMap<>();
 
     LoggingListener(LongSupplier nanoClock) {
+        this(nanoClock, message -> message);
+    }
+
+    /** For a listed store, which each message names. */
+    LoggingListener(LongSupplier nanoClock, String store) {
+        this(nanoClock, message -> message.inStore(store));
+    }
+
+    private LoggingListener(LongSupplier nanoClock, Function<RelayLog, LogMessage> named) {
+        this.named = named;
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
     }
@@ -43,7 +56,7 @@ final class LoggingListener implements RelayListener {
         if (more != null) {
             Object[] all = Arrays.copyOf(parts, parts.length + 1);
             all[parts.length] = more;
-            message.log(all);
+            named.apply(message).log(all);
         }
     }
 
@@ -90,14 +103,14 @@ final class LoggingListener implements RelayListener {
     public void paused(String channel, Duration delay, Throwable cause) {
         String more = begun(RelayLog.PAUSED.name() + ' ' + channel, FailureText.classes(cause));
         if (more != null) {
-            RelayLog.PAUSED.log(channel, FailureText.withRootCause(cause), more);
+            named.apply(RelayLog.PAUSED).log(channel, FailureText.withRootCause(cause), more);
         }
     }
 
     @Override
     public void resumed(String channel) {
         if (ended(RelayLog.PAUSED.name() + ' ' + channel)) {
-            RelayLog.RESUMED.log(channel);
+            named.apply(RelayLog.RESUMED).log(channel);
         }
     }
 
@@ -120,7 +133,7 @@ final class LoggingListener implements RelayListener {
     public void storeFailed(Throwable cause) {
         String more = begun(RelayLog.STORE_FAILED.name(), FailureText.classes(cause) + sqlState(cause));
         if (more != null) {
-            RelayLog.STORE_FAILED.log(cause, reason(cause), more);
+            named.apply(RelayLog.STORE_FAILED).log(cause, reason(cause), more);
         }
     }
 
@@ -145,7 +158,7 @@ final class LoggingListener implements RelayListener {
     @Override
     public void storeRecovered() {
         if (ended(RelayLog.STORE_FAILED.name())) {
-            RelayLog.STORE_RECOVERED.log();
+            named.apply(RelayLog.STORE_RECOVERED).log();
         }
     }
 
@@ -153,12 +166,12 @@ final class LoggingListener implements RelayListener {
     public void workerFailed(String channel, Throwable cause) {
         String more = limiter.admit(RelayLog.WORKER_FAILED.name() + ' ' + channel);
         if (more != null) {
-            RelayLog.WORKER_FAILED.log(cause, channel, more);
+            named.apply(RelayLog.WORKER_FAILED).log(cause, channel, more);
         }
     }
 
     @Override
     public void stoppedUnanswered(String channel, int events) {
-        RelayLog.STOPPED_UNANSWERED.log(channel, events);
+        named.apply(RelayLog.STOPPED_UNANSWERED).log(channel, events);
     }
 }

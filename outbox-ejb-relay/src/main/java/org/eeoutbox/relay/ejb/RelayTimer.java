@@ -14,13 +14,13 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
@@ -32,6 +32,9 @@ import org.eeoutbox.relay.engine.PoolProbe;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.stores.ListedStores;
+import org.eeoutbox.relay.stores.StoreRelays;
+import org.eeoutbox.relay.stores.StoreRuntime;
 import org.eeoutbox.spi.ExternalReader;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.OutboxStore;
@@ -49,7 +52,6 @@ public abstract class RelayTimer {
     private static final String READER = "outbox-reader";
     private static final long READER_MILLIS = 1_000;
     private static final long RETENTION_MILLIS = 60_000;
-    private static final Duration POOL_TIMEOUT = Duration.ofMillis(300);
 
     @Inject
     private ChannelExtension channels;
@@ -89,6 +91,7 @@ public abstract class RelayTimer {
     private final ReentrantLock reading = new ReentrantLock();
     private final LogLimiter troubles = new LogLimiter(System::nanoTime);
     private Relay relay;
+    private Optional<ListedStores> listed = Optional.empty();
     private Optional<DeliveryEngine> delivery = Optional.empty();
     private Duration stopGrace = Duration.ofSeconds(10);
 
@@ -106,6 +109,7 @@ public abstract class RelayTimer {
             startRelayAndTimers();
             delivery.ifPresent(consumers::run);
         } catch (RuntimeException e) {
+            listed.ifPresent(ListedStores::stop);
             delivery.ifPresent(engine -> engine.stop(Duration.ZERO, () -> {}));
             throw e;
         }
@@ -116,10 +120,13 @@ public abstract class RelayTimer {
             watch.withoutRelay();
             if (channels.mode() == RelayMode.EXTERNAL) {
                 repeat(READER, READER_MILLIS, READER_MILLIS);
+            } else {
+                startListedStores(Optional.empty());
             }
         } else if (channels.channels().isEmpty()) {
             RelayLog.NO_CHANNELS.log();
             watch.withoutRelay();
+            startListedStores(Optional.empty());
         } else {
             RelaySettings settings = channels.settings().get();
             startRelay(settings);
@@ -139,12 +146,7 @@ public abstract class RelayTimer {
         OutboxStore store = store();
         ManagedThreads managed = new ManagedThreads(threads, contexts);
         AdaptiveThrottle throttle = new AdaptiveThrottle(System::nanoTime);
-        PoolProbe pool = new PoolProbe(
-                // With channels, a long poll would look like an exhausted pool.
-                () -> store.pending(Set.of()),
-                probe -> managed.newThread(probe).start(),
-                System::nanoTime,
-                POOL_TIMEOUT);
+        PoolProbe pool = PoolProbe.of(store, managed, System::nanoTime);
         Publisher brokers = channels.publisher(beans);
         relay = new Relay(
                 store,
@@ -172,6 +174,29 @@ public abstract class RelayTimer {
         RelayLog.STARTED.log(channels.channels(), settings.relay());
     }
 
+    /** Only an application with a Tenants bean can list any. */
+    private void startListedStores(Optional<StoreRelays> relays) {
+        Instance<Stores> bean = beans.select(Stores.class);
+        if (!bean.isResolvable() || bean.get().tenants().isEmpty()) {
+            return;
+        }
+        Optional<RelaySettings> settings = channels.settings();
+        ListedStores all = new ListedStores(
+                bean.get()::refresh,
+                relays,
+                this::clean,
+                new StoreRuntime(
+                        threads,
+                        System::nanoTime,
+                        settings.map(RelaySettings::heartbeat).orElse(Duration.ofSeconds(1)),
+                        settings.flatMap(RelaySettings::idlePoll),
+                        stopGrace));
+        listed = Optional.of(all);
+        watch.include(all);
+        commits.connectListed(all);
+        all.start();
+    }
+
     private OutboxStore store() {
         if (!stores.isResolvable()) {
             throw new OutboxConfigurationException(
@@ -184,7 +209,6 @@ public abstract class RelayTimer {
         return stores.get();
     }
 
-    /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
     @Timeout
     void elapsed(Timer timer) {
         Tick.survive(() -> {
@@ -192,12 +216,20 @@ public abstract class RelayTimer {
                 watch.beat(relay::heartbeat);
             } else if (READER.equals(timer.getInfo())) {
                 alone(reading, () -> reader.forEach(ExternalReader::follow));
-            } else if (watch.showConsumers() || relay != null || channels.mode() == RelayMode.EXTERNAL) {
-                alone(cleaning, () -> housekeeping.forEach(Housekeeping::run));
             } else {
-                alone(cleaning, () -> housekeeping.forEach(Housekeeping::renew));
+                watch.showConsumers();
+                alone(cleaning, () -> housekeeping.forEach(this::clean));
             }
         });
+    }
+
+    /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
+    private void clean(Housekeeping retention) {
+        if (relay != null || channels.mode() == RelayMode.EXTERNAL || watch.hasConsumers()) {
+            retention.run();
+        } else {
+            retention.renew();
+        }
     }
 
     /** Unless the last time has not ended yet. */
@@ -223,11 +255,14 @@ public abstract class RelayTimer {
         watch.end();
     }
 
+    /** The listed stores stop the default store's relay with theirs, within one grace period. */
     private void stopRelay() {
-        if (relay != null) {
-            commits.connect(null);
-            relay.stop(stopGrace);
-            RelayLog.STOPPED.log();
+        if (relay == null) {
+            listed.ifPresent(ListedStores::stop);
+            return;
         }
+        commits.connect(null);
+        listed.ifPresentOrElse(ListedStores::stop, () -> relay.stop(stopGrace));
+        RelayLog.STOPPED.log();
     }
 }

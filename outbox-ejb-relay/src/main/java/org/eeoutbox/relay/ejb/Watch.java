@@ -25,6 +25,7 @@ import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
+import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
@@ -36,6 +37,7 @@ import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.health.ChannelStates;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.health.Vitals;
+import org.eeoutbox.relay.metrics.BacklogFeedback;
 import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
@@ -44,6 +46,7 @@ import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.metrics.Metric;
 import org.eeoutbox.relay.metrics.RecentActivity;
 import org.eeoutbox.relay.metrics.RelayMetrics;
+import org.eeoutbox.relay.stores.ListedStores;
 import org.eeoutbox.relay.tracing.CallSpans;
 import org.eeoutbox.relay.tracing.SendSpans;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -69,6 +72,11 @@ class Watch implements RelayStatus {
     private final Pace pace = new Pace(System::nanoTime);
     private final LogView log = new LogView();
     private final Set<String> consumers = ConcurrentHashMap.newKeySet();
+    private volatile Optional<ListedStores> listed = Optional.empty();
+
+    /** The listeners that all stores' relays have. */
+    private volatile List<RelayListener> shared = List.of();
+
     private volatile Vitals vitals;
     private volatile BacklogFeedback backlog;
     private volatile RelayMetrics metrics;
@@ -95,6 +103,32 @@ class Watch implements RelayStatus {
                 .toList();
     }
 
+    @Override
+    public List<StoreStatus> stores() {
+        return listed.map(ListedStores::statuses).orElse(List.of());
+    }
+
+    @Override
+    public void poll(String store) {
+        listed.ifPresent(stores -> stores.poll(store));
+    }
+
+    /** Watches the listed stores too. */
+    void include(ListedStores stores) {
+        listed = Optional.of(stores);
+        health.health().stores(stores::statuses);
+    }
+
+    /** The listeners of a listed store's relay. None of them decides whether the node is live or ready. */
+    List<RelayListener> over(String store) {
+        return Stream.concat(Stream.of(new LoggingListener(System::nanoTime, store)), shared.stream())
+                .toList();
+    }
+
+    private Optional<String> troubleInListedStores(String channel) {
+        return listed.flatMap(stores -> stores.trouble(channel));
+    }
+
     /** Watches the typed consumers too. To be called first. */
     void include(DeliveryEngine engine) {
         delivery = engine;
@@ -116,7 +150,8 @@ class Watch implements RelayStatus {
         ChannelStates states = new ChannelStates(channels, System::nanoTime);
         Instance<Backlog> tables = beans.select(Backlog.class);
         BacklogView view = tables.isResolvable() ? new BacklogView(tables.get(), channels, System::nanoTime) : null;
-        Executor background = work -> threads.newThread(work).start();
+        Executor background =
+                work -> threads.newThread(() -> Tick.survive(work)).start();
         backlog = view == null ? null : new BacklogFeedback(view, throttle, channels, states::isDead, background);
         Vitals.Surroundings surroundings = new Vitals.Surroundings(
                 System::nanoTime, threads, channel -> extension.bound(channel).probe(), settings.heartbeat());
@@ -125,24 +160,28 @@ class Watch implements RelayStatus {
                 states,
                 channel -> view == null ? Optional.empty() : view.lasting(channel),
                 surroundings);
+        now.include(this::troubleInListedStores);
         vitals = now;
         health.health().started(now);
         watchReceivers();
         startMetrics(channels, found -> {
             show(found, channels, states, view);
-            found.gauge(Metric.THROTTLE_LIMIT, throttle::limit);
+            found.gauge(
+                    Metric.THROTTLE_LIMIT,
+                    () -> throttle.limit()
+                            + listed.map(ListedStores::throttleLimit).orElse(0.0));
         });
-        List<RelayListener> listeners = new ArrayList<>(List.of(new LoggingListener(System::nanoTime)));
-        listeners.add(states);
-        listeners.add(now.listener());
-        listeners.add(pace);
         activity = new RecentActivity(channels, System::currentTimeMillis);
-        listeners.add(activity);
+        List<RelayListener> common = new ArrayList<>(List.of(activity));
         if (meter != null) {
-            listeners.add(metrics);
+            common.add(metrics);
         }
-        optional("traces", () -> SendSpans.find(beans, extension::bound)).ifPresent(listeners::add);
-        return listeners;
+        optional("traces", () -> SendSpans.find(beans, extension::bound)).ifPresent(common::add);
+        shared = Stream.concat(Stream.of(states.acksElsewhere()), common.stream())
+                .toList();
+        return Stream.concat(
+                        Stream.of(new LoggingListener(System::nanoTime), states, now.listener(), pace), common.stream())
+                .toList();
     }
 
     private void watchReceivers() {
@@ -159,6 +198,11 @@ class Watch implements RelayStatus {
             try {
                 RelayMetrics started = new RelayMetrics(found, channels, System::nanoTime);
                 more.accept(found);
+                found.gauge(
+                        Metric.STORES_FAILING,
+                        () -> stores().stream()
+                                .filter(store -> store.state().isFailing())
+                                .count());
                 beans.select(Rejections.class).forEach(rejections -> rejections.listen(started::rejected));
                 meter = found;
                 metrics = started;
@@ -200,18 +244,20 @@ class Watch implements RelayStatus {
         }
     }
 
-    /** Some are known only once they have called the inbox. Returns whether there are any. */
-    boolean showConsumers() {
-        boolean any = false;
+    /** Some are known only once they have called the inbox. */
+    void showConsumers() {
         for (InboxCounts inbox : beans.select(InboxCounts.class)) {
             for (String consumer : inbox.consumers()) {
-                any = true;
                 if (meter != null && consumers.add(consumer)) {
                     show(inbox, consumer);
                 }
             }
         }
-        return any;
+    }
+
+    boolean hasConsumers() {
+        return beans.select(InboxCounts.class).stream()
+                .anyMatch(inbox -> !inbox.consumers().isEmpty());
     }
 
     private void show(InboxCounts inbox, String consumer) {
@@ -225,12 +271,18 @@ class Watch implements RelayStatus {
                 consumer);
     }
 
-    private static void show(Meter meter, Set<String> channels, ChannelStates states, BacklogView view) {
+    private void show(Meter meter, Set<String> channels, ChannelStates states, BacklogView view) {
         for (String channel : channels) {
-            meter.gauge(Metric.BREAKER, () -> states.isDead(channel) ? 1 : 0, channel);
+            meter.gauge(
+                    Metric.BREAKER,
+                    () -> states.isDead(channel)
+                                    || troubleInListedStores(channel).isPresent()
+                            ? 1
+                            : 0,
+                    channel);
         }
         if (view != null) {
-            view.show(meter);
+            view.show(meter, channel -> listed.stream().flatMap(stores -> stores.backlogs(channel)));
         }
     }
 

@@ -9,9 +9,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** What the workers of one channel share. Safe for use by several threads. */
 final class Channel {
 
-    /** Small claims at a steady pace disturb others less than large ones with long pauses. */
-    private static final int CLAIMS_PER_SECOND = 10;
-
     private final String name;
     private final Destination destination;
     private final ShardQueue queue = new ShardQueue();
@@ -20,15 +17,16 @@ final class Channel {
     private final AtomicInteger troubles = new AtomicInteger();
     private final Suspects suspects = new Suspects();
     private final Set<Batch> detached = new CopyOnWriteArraySet<>();
-    private final Throttle throttle = new Throttle(0);
-    private final int maxRate;
+    private final SharedChannel shared;
+    private final RateLimit rate;
     private volatile boolean certain;
     private long troubleUntil;
 
-    Channel(String name, Destination destination, int maxRate, Backoff backoff, Listeners listeners) {
+    Channel(String name, Destination destination, SharedChannel shared, Backoff backoff, Listeners listeners) {
         this.name = name;
         this.destination = destination;
-        this.maxRate = maxRate;
+        this.shared = shared;
+        this.rate = shared.rate();
         this.backoff = backoff;
         this.listeners = listeners;
     }
@@ -45,6 +43,36 @@ final class Channel {
         return queue;
     }
 
+    SharedChannel shared() {
+        return shared;
+    }
+
+    /** Takes the next shard with work, if the rate limit allows a claim; else the worker waits for one. */
+    Shard take(long now, Mailbox worker) {
+        return takesTurns() ? rate.beginTurn(now, worker, () -> queue.take(now, worker)) : queue.take(now, worker);
+    }
+
+    /** The same for a worker that does not wait for one. */
+    Shard takeAlso(long now, Mailbox worker) {
+        return takesTurns() ? rate.beginTurn(now, worker, () -> queue.take(now)) : queue.take(now);
+    }
+
+    /** The nanoseconds until {@link #take} can find something without a ring; the largest number if never. */
+    long untilNext(long now) {
+        return Math.max(queue.untilNext(now), takesTurns() ? rate.untilTurn(now) : 0);
+    }
+
+    private boolean takesTurns() {
+        return rate.applies() && shared.isContended() && !queue.isEmpty();
+    }
+
+    /** The claim of a shard that was taken has been charged, or has failed. */
+    void endTurn() {
+        if (rate.applies()) {
+            rate.endTurn();
+        }
+    }
+
     /** The batches of all workers that have returned their shard with sends in flight. */
     Set<Batch> detached() {
         return detached;
@@ -56,15 +84,13 @@ final class Channel {
 
     /** The most events of one claim at the configured rate. */
     int maxRows() {
-        return maxRate == 0 ? Integer.MAX_VALUE : maxRate / CLAIMS_PER_SECOND;
+        return rate.maxRows();
     }
 
     /** Pauses the queue for as long as these events take at the configured rate, if there is one. */
     void spend(int events, long now) {
-        if (maxRate > 0 && events > 0) {
-            synchronized (throttle) {
-                queue.pause(throttle.spend(events, maxRate, now));
-            }
+        if (rate.applies() && events > 0) {
+            queue.pause(rate.spend(events, now));
         }
     }
 

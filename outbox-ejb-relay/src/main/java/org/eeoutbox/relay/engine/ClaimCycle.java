@@ -72,7 +72,7 @@ final class ClaimCycle {
 
     private @Nullable Shard nextShard(ClaimTransaction transaction) {
         return sender.untilWindowEnds(now()) > 0 && sizer.mayClaimAlso(transaction)
-                ? channel.queue().take(now())
+                ? channel.takeAlso(now(), mailbox)
                 : null;
     }
 
@@ -82,16 +82,24 @@ final class ClaimCycle {
         shard.refusals++;
         Set<Chain> busy = ledger.busyChains(shard);
         Limits limits = sizer.limits(shard, transaction);
-        Optional<Claim> claim = transaction.claim(batch, busy.isEmpty() ? limits : sizer.pastBusyChains(limits));
-        if (claim.isPresent() && transaction.batches().size() == 1) {
-            sender.openWindow(); // Waiting for a connection and the first rows does not count.
+        Optional<Claim> claim;
+        List<Send> heads = List.of();
+        try {
+            claim = transaction.claim(batch, busy.isEmpty() ? limits : sizer.pastBusyChains(limits));
+            if (claim.isPresent() && transaction.batches().size() == 1) {
+                sender.openWindow(); // Waiting for a connection and the first rows does not count.
+            }
+            failures = 0;
+            relay.health().answered();
+            if (claim.isPresent()) {
+                shard.refusals = 0;
+                heads = sender.load(batch, claim.get(), busy, limits.rows());
+                sizer.claimed(shard, batch.sendable(), claim.get().more());
+            }
+        } finally {
+            channel.endTurn();
         }
-        failures = 0;
-        relay.health().answered();
         if (claim.isPresent()) {
-            shard.refusals = 0;
-            List<Send> heads = sender.load(batch, claim.get(), busy, limits.rows());
-            sizer.claimed(shard, batch.sendable(), claim.get().more());
             sender.start(batch, heads);
         } else {
             relay.listeners().heldElsewhere(shard.id);

@@ -43,10 +43,7 @@ final class ClaimSizer {
     }
 
     boolean mayClaim() {
-        return !relay.stop().requested()
-                && room() > 0
-                && ledger.bytes() < config.batchBytes()
-                && channel.destination().capacity() > 0;
+        return !relay.stop().requested() && room() > 0 && ledger.bytes() < config.batchBytes() && sender.hasCapacity();
     }
 
     /** Whether a transaction may take another shard. A channel that may be unavailable is probed with one. */

@@ -43,7 +43,10 @@ public interface Destination {
         return UNLIMITED;
     }
 
-    /** Registers what to run, on any thread, when the capacity may have grown. */
+    /**
+     * Registers what to run, on any thread, when the capacity may have grown. All stores share a channel's capacity, and
+     * only the default store's destination is asked.
+     */
     default void onCapacity(Runnable wakeUp) {}
 
     /** Why this deployment must leave an event to another one, if it must. */

@@ -10,9 +10,20 @@ import java.util.concurrent.locks.LockSupport;
 final class Mailbox {
 
     private final AtomicReference<Send> newest = new AtomicReference<>();
+    private final Runnable unattended;
     private volatile boolean rung;
     private volatile Thread owner;
 
+    Mailbox() {
+        this(() -> {});
+    }
+
+    /** The argument runs when the bell rings while there is no owner. It must not block. */
+    Mailbox(Runnable unattended) {
+        this.unattended = unattended;
+    }
+
+    /** The argument is {@code null} once the worker's thread is ending. */
     void ownedBy(Thread worker) {
         owner = worker;
     }
@@ -29,7 +40,12 @@ final class Mailbox {
     void ring() {
         if (!rung) {
             rung = true;
-            LockSupport.unpark(owner);
+            Thread worker = owner;
+            if (worker == null) {
+                unattended.run();
+            } else {
+                LockSupport.unpark(worker);
+            }
         }
     }
 

@@ -1,8 +1,11 @@
 package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
+import org.eeoutbox.spi.OutboxStore;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds out whether the relay's pool can supply a working connection. Thread-safe. */
@@ -11,6 +14,8 @@ public final class PoolProbe {
 
     /** The limit while the previous query was stuck too. */
     private static final long STILL_EXHAUSTED_NANOS = Duration.ofMillis(50).toNanos();
+
+    private static final Duration TIMEOUT = Duration.ofMillis(300);
 
     private final Runnable query;
     private final Executor thread;
@@ -30,6 +35,12 @@ public final class PoolProbe {
         this.query = query;
         this.thread = thread;
         this.nanoClock = nanoClock;
+    }
+
+    /** Probes a store's pool. The query has no channels, or a long poll would look like an exhausted pool. */
+    public static PoolProbe of(OutboxStore store, ThreadFactory threads, LongSupplier nanoClock) {
+        return new PoolProbe(
+                () -> store.pending(Set.of()), probe -> threads.newThread(probe).start(), nanoClock, TIMEOUT);
     }
 
     private boolean isAvailable() {

@@ -39,7 +39,7 @@ public interface Publisher {
         throw new UnsupportedOperationException("This publisher does not pipeline.");
     }
 
-    /** Lets the publisher inspect its clients. Called with each {@link Relay#heartbeat}, by one thread at a time. */
+    /** Lets the publisher inspect its clients. Called with each of the default store's {@link Relay#heartbeat}s. */
     default void heartbeat() {}
 
     /** The receiver of a channel's events; the same at every call. */

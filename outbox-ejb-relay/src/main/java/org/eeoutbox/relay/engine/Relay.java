@@ -3,10 +3,10 @@ package org.eeoutbox.relay.engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,6 +21,8 @@ import org.eeoutbox.spi.ShardId;
  *
  * <p>A relay sleeps until {@link #wake} or {@link #heartbeat} tells it where work is. Each channel has threads of its
  * own, so that a slow one stops no other. Started once and stopped once; safe for use by several threads.
+ *
+ * <p>A relay serves one store. Each further store has a {@link #sibling}.
  */
 public final class Relay {
 
@@ -54,7 +56,8 @@ public final class Relay {
     private final Publisher publisher;
     private final StoreHealth health;
     private final Listeners listeners;
-    private final ThreadFactory threads;
+    private final Family family;
+    private final RelayRuntime runtime;
     private final LongSupplier clock;
     private final StopSignal stop = new StopSignal();
     private final Map<String, Channel> channels = new HashMap<>();
@@ -75,9 +78,26 @@ public final class Relay {
      */
     public Relay(
             OutboxStore store, Publisher publisher, Set<String> channels, RelayConfig config, RelayRuntime runtime) {
+        this(store, publisher, new Family(config, share(channels, config)), runtime, null);
+        this.channels.values().forEach(channel -> channel.destination().onCapacity(channel.shared()::capacityGrew));
+    }
+
+    /** What a relay has in common with its siblings. */
+    private record Family(RelayConfig config, Map<String, SharedChannel> channels) {}
+
+    private static Map<String, SharedChannel> share(Set<String> channels, RelayConfig config) {
+        Map<String, SharedChannel> shared = new LinkedHashMap<>();
+        channels.forEach(
+                name -> shared.put(name, new SharedChannel(config.policy(name).maxRate())));
+        return shared;
+    }
+
+    private Relay(OutboxStore store, Publisher publisher, Family family, RelayRuntime runtime, Runnable demand) {
+        RelayConfig config = family.config();
         this.store = store;
         this.publisher = publisher;
-        this.threads = runtime.threads();
+        this.family = family;
+        this.runtime = runtime;
         this.clock = runtime.nanoClock();
         this.listeners = new Listeners(runtime.listeners());
         this.health = new StoreHealth(listeners, clock, config.maxDelay());
@@ -90,15 +110,41 @@ public final class Relay {
                 new Backoff(retry.minDelay().toNanos(), retry.maxDelay().toNanos(), runtime.random()));
         RelayContext context =
                 new RelayContext(store, health, publisher, config, clock, backoff, failures, listeners, stop);
-        for (String name : channels) {
+        for (String name : family.channels().keySet()) {
             Channel channel = new Channel(
-                    name, publisher.destination(name), config.policy(name).maxRate(), backoff, listeners);
+                    name, publisher.destination(name), family.channels().get(name), backoff, listeners);
             this.channels.put(name, channel);
             channel.destination().onStored(shard -> wake(Set.of(shard)));
             for (int i = 0; i < config.workers(); i++) {
-                posts.add(new Post(new Worker(channel, context, runtime)));
+                posts.add(new Post(new Worker(channel, context, runtime, demand)));
             }
         }
+    }
+
+    /**
+     * Creates the relay of another store, which shares each channel's rate limit and capacity with this one. It has threads
+     * only while it has work. Its owner calls {@link #poll} and {@link #startWorkers} instead of {@link #start} and
+     * {@link #heartbeat}.
+     *
+     * @param demand runs, on any thread and perhaps under a lock, when {@link #startWorkers} has something to do
+     */
+    public Relay sibling(
+            OutboxStore tables,
+            Publisher sink,
+            List<RelayListener> observers,
+            Backpressure backpressure,
+            Runnable demand) {
+        RelayRuntime own = new RelayRuntime(
+                runtime.threads(), clock, runtime.random(), runtime.classifier(), observers, backpressure);
+        Relay sibling = new Relay(tables, sink, family, own, demand);
+        sibling.started.set(true);
+        sibling.running = true;
+        return sibling;
+    }
+
+    /** The channels that it serves. */
+    public Set<String> channels() {
+        return Set.copyOf(channels.keySet());
     }
 
     /**
@@ -129,15 +175,19 @@ public final class Relay {
 
     private void tryToOpen() {
         try {
-            store.open(Set.copyOf(channels.keySet()));
-            open = true;
+            open();
         } catch (OutboxStoreException e) {
             health.failed(e);
         }
     }
 
+    private void open() {
+        store.open(channels());
+        open = true;
+    }
+
     private void man(Post post) {
-        Thread thread = threads.newThread(post.worker);
+        Thread thread = runtime.threads().newThread(post.worker);
         post.thread = thread;
         thread.start();
     }
@@ -154,7 +204,7 @@ public final class Relay {
         try {
             if (!stop.requested()) {
                 checkPublisher();
-                replaceTheDead();
+                startWorkers();
                 look();
             }
         } finally {
@@ -174,15 +224,7 @@ public final class Relay {
 
     private void look() {
         try {
-            if (!open) {
-                tryToOpen();
-            }
-            if (open) {
-                Set<ShardId> pending = store.pending(Set.copyOf(channels.keySet()));
-                health.looked(!pending.isEmpty());
-                listeners.looked(pending);
-                wake(pending);
-            }
+            poll();
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
@@ -191,16 +233,43 @@ public final class Relay {
         }
     }
 
-    private void replaceTheDead() {
+    /**
+     * Opens the store if necessary, and wakes the shards that have work. Throws whatever the store throws.
+     *
+     * @return whether there are any
+     */
+    public boolean poll() {
+        if (!open) {
+            open();
+        }
+        Set<ShardId> pending = store.pending(channels());
+        health.looked(!pending.isEmpty());
+        listeners.looked(pending);
+        wake(pending);
+        return !pending.isEmpty();
+    }
+
+    /**
+     * Starts a thread for each worker that needs one. Never reaches the store. To be called by one thread at a time, and
+     * regularly: a worker whose thread is just ending gets its next one in a later call.
+     *
+     * @return whether any worker is at work
+     */
+    public boolean startWorkers() {
+        boolean any = false;
         for (Post post : posts) {
-            if (!post.isManned()) {
+            if (post.worker.needsThread() && !stop.requested()) {
+                any = true;
                 try {
-                    man(post);
+                    if (!post.isManned()) {
+                        man(post);
+                    }
                 } catch (RuntimeException e) {
                     listeners.workerFailed(post.worker.channel(), e);
                 }
             }
         }
+        return any;
     }
 
     /**
@@ -248,21 +317,29 @@ public final class Relay {
      * @param grace how long to wait for the broker's answers
      */
     public void stop(Duration grace) {
-        if (!running) {
-            return;
-        }
-        if (!stop.requested()) {
-            stop.request(clock.getAsLong() + grace.toNanos());
+        stop(List.of(this), grace);
+    }
+
+    /** Stops several relays within one grace period. */
+    public static void stop(List<Relay> relays, Duration grace) {
+        List<Post> posts = new ArrayList<>();
+        for (Relay relay : relays) {
+            if (relay.running) {
+                if (!relay.stop.requested()) {
+                    relay.stop.request(relay.clock.getAsLong() + grace.toNanos());
+                }
+                posts.addAll(relay.posts);
+            }
         }
         posts.forEach(post -> post.worker.ring());
-        if (!ended(grace.plus(SETTLE_TIME))) {
+        if (!ended(posts, grace.plus(SETTLE_TIME))) {
             // A worker hangs in a driver or a connector: this is the only way to reach it.
             posts.forEach(Post::interrupt);
-            ended(INTERRUPT_TIME);
+            ended(posts, INTERRUPT_TIME);
         }
     }
 
-    private boolean ended(Duration patience) {
+    private static boolean ended(List<Post> posts, Duration patience) {
         long until = System.nanoTime() + patience.toNanos();
         boolean all = true;
         for (Post post : posts) {

@@ -66,6 +66,10 @@ final class SendLedger {
         return oldest;
     }
 
+    boolean isEmpty() {
+        return batches.isEmpty();
+    }
+
     int events() {
         return batches.stream().mapToInt(Batch::eventsInMemory).sum();
     }

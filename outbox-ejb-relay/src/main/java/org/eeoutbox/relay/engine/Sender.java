@@ -173,6 +173,14 @@ final class Sender {
         }
     }
 
+    /**
+     * Whether a send can start. While stores compete for a destination, each worker may have one send in its queue, or a
+     * store with a backlog would win every thread that becomes free.
+     */
+    boolean hasCapacity() {
+        return destination.capacity() > 0 || (channel.shared().isContended() && ledger.oldestSent() == null);
+    }
+
     /** Starts as many sends as the destination can take now. */
     void sendReady(Batch batch) {
         if (!batch.ready.isEmpty() && !maySend(batch, clock.getAsLong())) {
@@ -182,8 +190,8 @@ final class Sender {
             return;
         }
         // One worker at a time. A send beyond the capacity could wait behind hanging calls, reserved for this node.
-        synchronized (destination) {
-            while (!batch.ready.isEmpty() && destination.capacity() > 0) {
+        synchronized (channel.shared()) {
+            while (!batch.ready.isEmpty() && hasCapacity()) {
                 send(batch.ready.remove(retryIsNext));
                 retryIsNext = !retryIsNext;
             }

@@ -98,6 +98,11 @@ final class ShardQueue {
         return shard;
     }
 
+    /** Whether no shard waits to be taken, now or later. */
+    synchronized boolean isEmpty() {
+        return ready.isEmpty() && delayed.isEmpty() && again.isEmpty();
+    }
+
     /** How many shards are ready to be taken. */
     synchronized int ready() {
         return ready.size();

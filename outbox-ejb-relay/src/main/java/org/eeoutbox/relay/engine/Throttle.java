@@ -1,7 +1,7 @@
 package org.eeoutbox.relay.engine;
 
 /**
- * Paces claims to a rate in events per second: each claim uses up its events' share of time. {@link Channel} passes a
+ * Paces claims to a rate in events per second: each claim uses up its events' share of time. {@link RateLimit} passes a
  * configured rate, {@link AdaptiveThrottle} one that changes. Times are in nanoseconds. Not thread-safe.
  */
 final class Throttle {

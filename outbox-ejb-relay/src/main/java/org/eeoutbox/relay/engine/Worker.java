@@ -2,10 +2,14 @@ package org.eeoutbox.relay.engine;
 
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The loop of one thread that serves one channel: it takes shards from the queue, runs a {@link ClaimCycle} on them, and
  * settles late results in between. Only a {@link VirtualMachineError} ends it, and then it can be run again.
+ *
+ * <p>An on-demand worker also ends when it has been idle for a while. A ring that comes too late for its thread is not lost:
+ * only a running thread silences the mailbox, so the worker {@linkplain #needsThread needs} another one.
  */
 @NullMarked
 final class Worker implements Runnable {
@@ -19,18 +23,28 @@ final class Worker implements Runnable {
     /** The same while there is no work. */
     private static final long IDLE_SLICE_NANOS = 20_000_000;
 
+    /** How long an on-demand worker keeps its thread without work. */
+    private static final long KEEP_ALIVE_NANOS = 2_000_000_000;
+
     private final Channel channel;
     private final RelayContext relay;
     private final SendLedger ledger;
     private final ClaimCycle cycle;
-    private final Mailbox mailbox = new Mailbox();
+    private final Mailbox mailbox;
     private final Executor parts;
+    private final boolean onDemand;
+    private volatile boolean dormant;
+    private long busyAt;
     private boolean working;
     private long pause;
     private long backOffUntil;
 
-    Worker(Channel channel, RelayContext shared, RelayRuntime runtime) {
+    /** With {@code demand}, the worker is on-demand, and runs that when it is rung while it has no thread. */
+    Worker(Channel channel, RelayContext shared, RelayRuntime runtime, @Nullable Runnable demand) {
         this.channel = channel;
+        this.mailbox = demand == null ? new Mailbox() : new Mailbox(demand);
+        this.onDemand = demand != null;
+        this.dormant = onDemand;
         this.relay = shared.forOneThread();
         this.ledger = new SendLedger(
                 channel, relay, new Backoff(LOCK_RETRY_MIN_NANOS, LOCK_RETRY_MAX_NANOS, runtime.random()));
@@ -38,7 +52,9 @@ final class Worker implements Runnable {
         this.parts = runtime.threads().parts();
         this.backOffUntil = now();
         channel.queue().add(mailbox);
-        channel.destination().onCapacity(mailbox::ring);
+        if (!onDemand) {
+            channel.shared().addPermanent(mailbox);
+        }
     }
 
     String channel() {
@@ -49,9 +65,19 @@ final class Worker implements Runnable {
         mailbox.ring();
     }
 
+    /** Also true while it has one. */
+    boolean needsThread() {
+        return !dormant || mailbox.hasRung();
+    }
+
     @Override
     public void run() {
+        dormant = false;
+        busyAt = now();
         mailbox.ownedBy(Thread.currentThread());
+        if (onDemand) {
+            channel.shared().enter(mailbox);
+        }
         try {
             working = true;
             while (working) {
@@ -61,7 +87,10 @@ final class Worker implements Runnable {
                 }
             }
             quit();
+            dormant = onDemand;
         } finally {
+            channel.shared().leave(mailbox);
+            mailbox.ownedBy(null);
             relay.store().rest();
         }
     }
@@ -102,11 +131,9 @@ final class Worker implements Runnable {
         if (relay.stop().requested() && (ledger.events() == 0 || relay.stop().remaining(now()) <= 0)) {
             return false;
         }
-        Shard shard =
-                cycle.mayClaim() && backOffUntil - now() <= 0 ? channel.queue().take(now(), mailbox) : null;
+        Shard shard = cycle.mayClaim() && backOffUntil - now() <= 0 ? channel.take(now(), mailbox) : null;
         if (shard == null) {
-            idle();
-            return true;
+            return idle();
         }
         try {
             cycle.run(shard);
@@ -114,23 +141,35 @@ final class Worker implements Runnable {
             relay.health().refused(e);
             backOff();
         }
+        busyAt = now();
         return true;
     }
 
-    private void idle() {
+    /** Returns whether to go on. */
+    private boolean idle() {
+        if (untilDormant(now()) <= 0) {
+            return false;
+        }
         mailbox.await(Math.min(IDLE_SLICE_NANOS, idleNanos()));
         if (!mailbox.hasRung()) {
             pause = idleNanos();
         }
+        return true;
+    }
+
+    private long untilDormant(long now) {
+        return onDemand && ledger.isEmpty() && channel.queue().isEmpty()
+                ? Math.max(0, busyAt + KEEP_ALIVE_NANOS - now)
+                : Long.MAX_VALUE;
     }
 
     private long idleNanos() {
         long now = now();
         long wait = Math.min(cycle.sender().untilTimeout(now), ledger.untilDue(now));
         if (cycle.mayClaim()) {
-            wait = Math.min(wait, Math.max(backOffUntil - now, channel.queue().untilNext(now)));
+            wait = Math.min(wait, Math.max(backOffUntil - now, channel.untilNext(now)));
         }
-        return Math.min(wait, relay.stop().remaining(now));
+        return Math.min(Math.min(wait, untilDormant(now)), relay.stop().remaining(now));
     }
 
     private void backOff() {

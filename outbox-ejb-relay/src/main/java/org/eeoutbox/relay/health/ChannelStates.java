@@ -60,7 +60,7 @@ public final class ChannelStates implements RelayListener {
     }
 
     /** Why a channel is dead; empty if it is not. An open breaker says nothing when there is nothing left to send. */
-    Optional<String> trouble(String channel) {
+    public Optional<String> trouble(String channel) {
         State state = states.get(channel);
         int unanswered = state.unanswered.get();
         if (state.open && (state.hasWork || unanswered > 0)) {
@@ -78,6 +78,18 @@ public final class ChannelStates implements RelayListener {
     boolean hasConfirmedWithin(String channel, Duration time) {
         State state = states.get(channel);
         return state.everConfirmed && clock.getAsLong() - state.confirmedAt <= time.toNanos();
+    }
+
+    /** For the relays of other stores, whose acks show that a channel's broker is reachable. */
+    public RelayListener acksElsewhere() {
+        return new RelayListener() {
+            @Override
+            public void acked(OutboxEvent event, long nanos) {
+                State state = states.get(event.channel());
+                state.confirmedAt = clock.getAsLong();
+                state.everConfirmed = true;
+            }
+        };
     }
 
     @Override

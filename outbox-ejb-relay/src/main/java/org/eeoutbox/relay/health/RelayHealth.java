@@ -1,15 +1,21 @@
 package org.eeoutbox.relay.health;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
 import org.eeoutbox.internal.connector.ReceiverStatus.State;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StoreStatus;
 
 /** The health of this application's relay, whether it runs or not. Safe for use by several threads. */
 public final class RelayHealth {
 
+    /** Keeps the response small when a database server with many stores fails. */
+    private static final int MOST_NAMED_STORES = 20;
+
+    private volatile Supplier<List<StoreStatus>> stores = List::of;
     private volatile Vitals vitals;
     private volatile boolean off;
     private volatile String log;
@@ -58,6 +64,15 @@ public final class RelayHealth {
         receivers = states;
     }
 
+    /**
+     * Names failing stores in the details. They never make a check DOWN: the other tenants need this node.
+     *
+     * @param statuses the listed stores
+     */
+    public void stores(Supplier<List<StoreStatus>> statuses) {
+        stores = statuses;
+    }
+
     Verdict live() {
         Verdict verdict = of(Vitals::live, true);
         for (State state : receivers.get()) {
@@ -71,8 +86,27 @@ public final class RelayHealth {
     }
 
     Verdict ready() {
-        Verdict ready = of(Vitals::ready, off);
+        Verdict ready = withStores(of(Vitals::ready, off), stores.get());
         return log == null ? ready : ready.with("log", log);
+    }
+
+    /** Without their problems, since health endpoints rarely need a login. */
+    private static Verdict withStores(Verdict ready, List<StoreStatus> listed) {
+        if (listed.isEmpty()) {
+            return ready;
+        }
+        long available = listed.stream()
+                .filter(store -> store.state() == StoreStatus.State.AVAILABLE)
+                .count();
+        Verdict verdict = ready.with("stores", available + " of " + listed.size() + " available");
+        List<StoreStatus> failing = listed.stream()
+                .filter(store -> store.state().isFailing())
+                .limit(MOST_NAMED_STORES)
+                .toList();
+        for (StoreStatus store : failing) {
+            verdict = verdict.with("store " + store.name(), store.state().name().toLowerCase(Locale.ROOT));
+        }
+        return verdict;
     }
 
     Verdict channels() {

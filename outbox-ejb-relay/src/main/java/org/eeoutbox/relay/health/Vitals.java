@@ -30,6 +30,7 @@ public final class Vitals {
     private final Function<String, Optional<Standing>> backlog;
     private final Surroundings surroundings;
     private final AtomicBoolean probing = new AtomicBoolean();
+    private volatile Function<String, Optional<String>> elsewhere = channel -> Optional.empty();
     private volatile boolean asked;
     private volatile long askedAt;
     private long probedAt;
@@ -75,6 +76,15 @@ public final class Vitals {
      */
     public RelayListener listener() {
         return pulse;
+    }
+
+    /**
+     * Reports the channels' troubles in listed stores too. They never make a check DOWN, since the cause may be the store.
+     *
+     * @param troubles why some listed store cannot publish to a channel
+     */
+    public void include(Function<String, Optional<String>> troubles) {
+        elsewhere = troubles;
     }
 
     /**
@@ -131,7 +141,7 @@ public final class Vitals {
     /** Why this node cannot publish to a channel; empty if it can. */
     public Optional<String> problem(String channel) {
         keepProbing();
-        return trouble(channel, Optional.empty());
+        return trouble(channel, Optional.empty()).or(() -> elsewhere.apply(channel));
     }
 
     private void keepProbing() {
@@ -151,7 +161,11 @@ public final class Vitals {
             }
             Optional<String> trouble = trouble(channel, standing);
             up &= trouble.isEmpty();
-            data.put(channel, trouble.or(() -> standing.flatMap(this::longWait)).orElse("works"));
+            data.put(
+                    channel,
+                    trouble.or(() -> elsewhere.apply(channel))
+                            .or(() -> standing.flatMap(this::longWait))
+                            .orElse("works"));
         }
         return new Verdict(up || settings.report(), data);
     }

@@ -5,8 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Backlog.Standing;
@@ -134,18 +137,37 @@ public final class BacklogView {
      * heartbeat.
      *
      * @param meter takes the numbers
+     * @param listed a channel's figures in the other stores, which the gauges include
      */
-    public void show(Meter meter) {
+    public void show(Meter meter, Function<String, Stream<Standing>> listed) {
         exported = true;
         look();
         for (String channel : channels) {
-            meter.gauge(Metric.BACKLOG, value(channel, Standing::pending), channel);
-            meter.gauge(Metric.OLDEST_AGE, value(channel, BacklogView::age), channel);
-            meter.gauge(Metric.WAITING, value(channel, Standing::waiting), channel);
-            meter.gauge(Metric.BLOCKED, value(channel, Standing::blocked), channel);
-            meter.gauge(Metric.QUARANTINE, value(channel, Standing::quarantined), channel);
-            meter.gauge(Metric.PAUSED, value(channel, standing -> standing.paused() ? 1 : 0), channel);
+            Supplier<Optional<Standing>> all =
+                    () -> of(channel).map(own -> listed.apply(channel).reduce(own, BacklogView::sum));
+            meter.gauge(Metric.BACKLOG, value(all, Standing::pending), channel);
+            meter.gauge(Metric.OLDEST_AGE, value(all, BacklogView::age), channel);
+            meter.gauge(Metric.WAITING, value(all, Standing::waiting), channel);
+            meter.gauge(Metric.BLOCKED, value(all, Standing::blocked), channel);
+            meter.gauge(Metric.QUARANTINE, value(all, Standing::quarantined), channel);
+            meter.gauge(Metric.PAUSED, value(all, standing -> standing.paused() ? 1 : 0), channel);
         }
+    }
+
+    /** Adds the counts and takes the greater ages. The sum is paused if either is. */
+    public static Standing sum(Standing a, Standing b) {
+        return new Standing(
+                a.pending() + b.pending(),
+                older(a.oldestAge(), b.oldestAge()),
+                a.waiting() + b.waiting(),
+                a.blocked() + b.blocked(),
+                a.quarantined() + b.quarantined(),
+                a.paused() || b.paused(),
+                older(a.retryAfterAge(), b.retryAfterAge()));
+    }
+
+    private static Optional<Duration> older(Optional<Duration> a, Optional<Duration> b) {
+        return Stream.concat(a.stream(), b.stream()).max(Duration::compareTo);
     }
 
     private static double age(Standing standing) {
@@ -153,7 +175,7 @@ public final class BacklogView {
         return Math.max(ready, standing.retryAfterAge().orElse(Duration.ZERO).toMillis()) / 1e3;
     }
 
-    private DoubleSupplier value(String channel, ToDoubleFunction<Standing> what) {
-        return () -> of(channel).map(what::applyAsDouble).orElse(Double.NaN);
+    private static DoubleSupplier value(Supplier<Optional<Standing>> standing, ToDoubleFunction<Standing> what) {
+        return () -> standing.get().map(what::applyAsDouble).orElse(Double.NaN);
     }
 }

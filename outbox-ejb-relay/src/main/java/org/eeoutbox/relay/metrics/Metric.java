@@ -36,6 +36,8 @@ public enum Metric {
     PAUSED(Kind.GAUGE, "outbox.channel.paused", "1 while an operator has paused the channel", "channel"),
     /** Paused by the relay. */
     BREAKER(Kind.GAUGE, "outbox.breaker.open", "1 while the channel is unavailable to this node", "channel"),
+    /** Stores that need an operator's attention. */
+    STORES_FAILING(Kind.GAUGE, "outbox.stores.failing", "Listed stores that this node cannot use"),
     /** Set by the adaptive throttle. */
     THROTTLE_LIMIT(
             Kind.GAUGE,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.relay.engine.RelayConfig;
@@ -33,6 +34,7 @@ class RelaySettingsTest {
                                 new RelayConfig.Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5)),
                                 Map.of()),
                         Duration.ofSeconds(1),
+                        Optional.empty(),
                         Duration.ofSeconds(10),
                         "/outbox",
                         new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), true),
@@ -52,6 +54,7 @@ class RelaySettingsTest {
                                 "outbox.relay.workers", "3",
                                 "outbox.relay.throttle", "off",
                                 "outbox.relay.heartbeat", "PT4S",
+                                "outbox.relay.idle-poll", "45s",
                                 "outbox.relay.stop-grace", "PT0S",
                                 "outbox.attempts.max", "3",
                                 "outbox.attempts.min-delay", "PT2S",
@@ -79,6 +82,7 @@ class RelaySettingsTest {
                                         "payments", new RelayConfig.Policy(true, 0, 25),
                                         "orders", new RelayConfig.Policy(false, 200, 100))),
                         Duration.ofSeconds(4),
+                        Optional.of(Duration.ofSeconds(45)),
                         Duration.ZERO,
                         "https://shop.example/orders",
                         new HealthSettings(Duration.ofHours(1), Duration.ZERO, true),
@@ -119,6 +123,7 @@ class RelaySettingsTest {
         "outbox.relay.retry.max-delay, PT0.01S, from PT0.1S",
         "outbox.relay.workers, 17, from 1 to 16",
         "outbox.relay.heartbeat, PT0S, from PT0.1S",
+        "outbox.relay.idle-poll, PT1H, from PT0.1S to PT10M",
         "outbox.relay.stop-grace, PT-1S, from PT0S",
         "outbox.attempts.max, 0, from 1 to 1000",
         "outbox.attempts.min-delay, soon, such as PT5S",

@@ -69,6 +69,18 @@ class LoggingListenerTest {
     }
 
     @Test
+    void linesAboutAListedStoreNameIt() {
+        LoggingListener named = new LoggingListener(now::get, "100%s");
+
+        named.storeFailed(new IllegalStateException("refused"));
+        named.storeRecovered();
+        named.quarantined(EVENT, 3, "kind");
+
+        assertThat(lines).hasSize(3).allMatch(line -> line.matches("OUTBOX-2\\d\\d Store '100%s': .*"));
+        assertThat(lines.get(2)).contains("Event " + EVENT.id() + " of channel 'orders'");
+    }
+
+    @Test
     void anOutageOfThousandsOfEventsIsAFewLines() {
         for (int i = 0; i < 10_000; i++) {
             listener.failed(EVENT, new TimeoutException("no answer"));

@@ -72,6 +72,27 @@ class VitalsTest {
     }
 
     @Test
+    void aChannelsTroubleInAListedStoreIsReportedButKeepsTheNodeReady() {
+        Vitals vitals = vitals(false);
+        vitals.include(channel -> Optional.of("unavailable for store 'acme'"));
+
+        assertThat(vitals.channels()).isEqualTo(Verdict.of(true, "orders", "unavailable for store 'acme'"));
+        assertThat(vitals.problem("orders")).contains("unavailable for store 'acme'");
+    }
+
+    @Test
+    void anAckInAListedStoreShowsThatTheBrokerIsReachable() throws InterruptedException {
+        Vitals vitals = vitals(new HealthSettings(Duration.ZERO, Duration.ofSeconds(5), false), channel -> false);
+        assertThat(vitals.channels().up()).isTrue();
+        beatAndProbe(vitals);
+        assertThat(vitals.channels().up()).isFalse();
+
+        states.acksElsewhere().acked(EVENT, 1);
+
+        assertThat(vitals.channels().up()).isTrue();
+    }
+
+    @Test
     void theRelayLivesAsLongAsItsHeartbeatComes() {
         Vitals vitals = vitals(false);
         vitals.beat(() -> {});

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +67,7 @@ class BacklogViewTest {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
         new BacklogView(channels -> Map.of("orders", waiting), Set.of("orders"), now::get)
-                .show(new MicrometerMeter(registry));
+                .show(new MicrometerMeter(registry), channel -> Stream.empty());
 
         assertThat(registry.get("outbox.oldest.age").gauge().value()).isEqualTo(3600);
     }
@@ -74,15 +75,29 @@ class BacklogViewTest {
     @Test
     void theFirstScrapeHasNumbers() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        view.show(new MicrometerMeter(registry));
+        view.show(new MicrometerMeter(registry), channel -> Stream.empty());
         assertThat(registry.get("outbox.backlog").gauge().value()).isEqualTo(7);
         assertThat(registry.get("outbox.quarantine").gauge().value()).isZero();
     }
 
     @Test
+    void gaugesAddTheCountsOfAllStoresAndShowTheGreatestAge() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        view.show(
+                new MicrometerMeter(registry),
+                channel -> Stream.of(
+                        new Standing(1, Optional.of(Duration.ofHours(2)), 2, 3, 4, true),
+                        new Standing(10, Optional.empty(), 20, 30, 40, false)));
+
+        assertThat(Stream.of("backlog", "oldest.age", "waiting", "blocked.aggregates", "quarantine", "channel.paused")
+                        .map(name -> registry.get("outbox." + name).gauge().value()))
+                .containsExactly(18.0, 7200.0, 22.0, 33.0, 44.0, 1.0);
+    }
+
+    @Test
     void gaugesThatNobodyScrapesAreRefreshedOnceAMinute() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        view.show(new MicrometerMeter(registry));
+        view.show(new MicrometerMeter(registry), channel -> Stream.empty());
         for (int second = 1; second <= 600; second++) {
             now.addAndGet(Duration.ofSeconds(1).toNanos());
             oldest = Duration.ofSeconds(second);

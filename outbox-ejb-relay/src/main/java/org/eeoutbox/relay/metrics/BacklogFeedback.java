@@ -1,11 +1,10 @@
-package org.eeoutbox.relay.ejb;
+package org.eeoutbox.relay.metrics;
 
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
-import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * the background, so that a slow reading delays no poll. Thread-safe.
  */
 @NullMarked
-final class BacklogFeedback {
+public final class BacklogFeedback {
 
     private final BacklogView view;
     private final AdaptiveThrottle throttle;
@@ -23,7 +22,8 @@ final class BacklogFeedback {
     private final Executor background;
     private final AtomicBoolean reading = new AtomicBoolean();
 
-    BacklogFeedback(
+    /** The executor runs the readings. */
+    public BacklogFeedback(
             BacklogView view,
             AdaptiveThrottle throttle,
             Set<String> channels,
@@ -37,13 +37,13 @@ final class BacklogFeedback {
     }
 
     /** Called with each heartbeat. The view runs its query only while something reads it. */
-    void refresh() {
+    public void refresh() {
         if (throttle.limit() > 0) {
             channels.forEach(view::of);
         }
         if (!reading.get() && view.isDue() && reading.compareAndSet(false, true)) {
             try {
-                background.execute(() -> Tick.survive(this::read));
+                background.execute(this::read);
             } catch (RuntimeException e) {
                 reading.set(false); // A stopping server creates no threads.
             }

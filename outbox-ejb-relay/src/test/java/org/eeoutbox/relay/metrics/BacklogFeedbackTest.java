@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.ejb;
+package org.eeoutbox.relay.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,6 @@ import java.util.Set;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.ThrottledClaims;
-import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,73 @@
+package org.eeoutbox.relay.stores;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.eeoutbox.relay.RelayLog;
+
+/** One run of something that may hang, on a thread that ends with it. Thread-safe. */
+final class Chore {
+
+    /** Has never run. */
+    static final Chore NONE = new Chore(0);
+
+    private static final Duration STOP_TIME = Duration.ofSeconds(1);
+
+    private final long startedAt;
+    private volatile List<Thread> running = List.of();
+
+    private Chore(long startedAt) {
+        this.startedAt = startedAt;
+    }
+
+    /** {@code ended} runs once the chore no longer {@linkplain #isRunning is running}. */
+    static Chore start(StoreRuntime runtime, Runnable work, Runnable ended) {
+        Chore chore = new Chore(runtime.now());
+        Thread thread = runtime.threads().newThread(() -> {
+            try {
+                work.run();
+            } catch (RuntimeException | Error e) {
+                RelayLog.HEARTBEAT_FAILED.log(e);
+            } finally {
+                chore.running = List.of();
+                ended.run();
+            }
+        });
+        chore.running = List.of(thread);
+        thread.start();
+        return chore;
+    }
+
+    /** A container may end a thread without running its work. */
+    boolean isRunning() {
+        List<Thread> thread = running;
+        return !thread.isEmpty() && thread.get(0).isAlive();
+    }
+
+    boolean isYoungerThan(Duration age, long now) {
+        return isRunning() && now - startedAt < age.toNanos();
+    }
+
+    boolean isOlderThan(Duration age, long now) {
+        return isRunning() && now - startedAt >= age.toNanos();
+    }
+
+    /** Gives them a moment to end, and interrupts the rest. None has work that could be lost. */
+    static void stop(List<Chore> chores) {
+        long until = System.nanoTime() + STOP_TIME.toNanos();
+        for (Chore chore : chores) {
+            for (Thread thread : chore.running) {
+                try {
+                    TimeUnit.NANOSECONDS.timedJoin(thread, until - System.nanoTime());
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            chore.interrupt();
+        }
+    }
+
+    void interrupt() {
+        running.forEach(Thread::interrupt);
+    }
+}
