@@ -64,7 +64,8 @@ public interface Tenants {
 
     /**
      * Runs a call as a tenant, on the calling thread, and restores the thread's state afterwards. Called before the
-     * inbox, the transaction and every interceptor of a consumer. Whatever the call throws must pass through.
+     * inbox, the transaction and every interceptor of a consumer. Whatever the call throws must pass through. A
+     * request context is active, so the tenant can be kept in a {@code @RequestScoped} bean.
      *
      * @param tenant one that {@link #exists}
      * @param call to be run once; {@link #current} must name the tenant meanwhile
@@ -73,6 +74,7 @@ public interface Tenants {
 
     /**
      * Finds the tenant of an event that carries none: one that is older than this bean, or from another producer.
+     * Keep it fast, since it is also called on the connector's thread when a message arrives.
      *
      * @param event its attributes and headers
      * @return the same answer at each delivery; empty by default, so that the event fails and is kept

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +29,26 @@ public final class AggregateGate<T> {
     public AggregateGate() {}
 
     /**
-     * Finds the key by which typed consumers order an event, without the aggregate's type.
+     * Finds the key by which typed consumers order an event, without the aggregate's type. It includes the tenant that
+     * the event names.
      *
      * @param event a message's metadata
      * @return null if it has none
      */
     public static @Nullable String aggregateOf(EventMetadata event) {
+        String key = keyOf(event);
+        return key == null
+                ? null
+                : event.tenant().map(tenant -> TenantNames.qualify(tenant, key)).orElse(key);
+    }
+
+    /**
+     * Finds the same key without the tenant.
+     *
+     * @param event a message's metadata
+     * @return null if it has none
+     */
+    public static @Nullable String keyOf(EventMetadata event) {
         Optional<String> own = event.attribute("aggregatetype").flatMap(type -> event.aggregateId());
         return own.or(() -> event.attribute("partitionkey"))
                 .or(() -> event.header("JMSXGroupID"))

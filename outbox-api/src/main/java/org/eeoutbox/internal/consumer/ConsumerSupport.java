@@ -36,6 +36,15 @@ public interface ConsumerSupport {
     void skip(EventMetadata event, String consumer);
 
     /**
+     * Finds out whether {@link #skip} has anything to write. Reaches no database.
+     *
+     * @param event the event
+     * @param consumer the name in {@code @Idempotent}
+     * @return whether the event has a sequence, and the consumer does not ignore the order
+     */
+    boolean checksOrder(EventMetadata event, String consumer);
+
+    /**
      * Finds out whether the inbox fails a consumer's events until their predecessors have been processed.
      *
      * @param consumer the name in {@code @Idempotent}

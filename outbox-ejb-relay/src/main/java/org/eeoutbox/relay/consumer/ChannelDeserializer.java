@@ -34,14 +34,14 @@ final class ChannelDeserializer implements AutoCloseable {
     }
 
     /** Leaves a tombstone as it is, and an event that has not come from a broker, as in the test kit. */
-    Envelope apply(Envelope event) {
+    Envelope apply(Envelope event, TenantScope tenant) {
         Map<String, String> details = details(event.metadata());
         String topic = details.get("topic");
         if (topic == null || !(event.payload() instanceof byte[] value)) {
             return event;
         }
         Map<String, byte[]> headers = headers(event.metadata(), details);
-        Object result = client.call(deserializer -> deserializer.deserialize(topic, headers, value));
+        Object result = client.call(deserializer -> tenant.call(() -> deserializer.deserialize(topic, headers, value)));
         return new Envelope(event.metadata(), new Deserialized(result, value));
     }
 

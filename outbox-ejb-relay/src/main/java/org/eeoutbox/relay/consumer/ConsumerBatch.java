@@ -9,7 +9,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.consumer.Dispatcher.Selection;
 
-/** One consumer's calls for several events, in one transaction. Used once, by one thread. */
+/** One consumer's calls for several events of one tenant, in one transaction. Used once, by one thread. */
 public final class ConsumerBatch {
 
     /** How a batch has ended. */
@@ -39,22 +39,24 @@ public final class ConsumerBatch {
     private final Invoker invoker;
     private final String channel;
     private final String consumer;
+    private final TenantScope tenant;
     private final List<Member> members = new ArrayList<>();
     private Optional<Throwable> failure = Optional.empty();
     private Optional<Call> last = Optional.empty();
     private Optional<CallObserver.Ending> commit = Optional.empty();
 
-    ConsumerBatch(Dispatcher dispatcher, Invoker invoker, String channel, String consumer) {
+    ConsumerBatch(Dispatcher dispatcher, Invoker invoker, String channel, String consumer, TenantScope tenant) {
         this.dispatcher = dispatcher;
         this.invoker = invoker;
         this.channel = channel;
         this.consumer = consumer;
+        this.tenant = tenant;
     }
 
     /** Adds an event, unless it has to be delivered singly. Its call passes through the observer. */
     public boolean add(Envelope event, CallObserver observer) {
         try {
-            Selection selection = dispatcher.select(channel, consumer, event);
+            Selection selection = dispatcher.select(channel, consumer, event, tenant);
             return selection.methods().size() <= 1 && members.add(new Member(selection, observer));
         } catch (RuntimeException unreadable) {
             return false; // Its single delivery fails with the cause.
@@ -68,9 +70,11 @@ public final class ConsumerBatch {
      */
     public Result run(CallObserver commits) {
         try {
-            return dispatcher.support().share(transaction -> callAll(transaction, commits))
-                    ? new Committed()
-                    : new Refused();
+            boolean committed = tenant.call(() -> {
+                TenantScope steps = tenant.steps();
+                return dispatcher.support().share(transaction -> callAll(transaction, steps, commits));
+            });
+            return committed ? new Committed() : new Refused();
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             return new RolledBack(failure.orElse(e));
         } finally {
@@ -82,20 +86,20 @@ public final class ConsumerBatch {
         }
     }
 
-    private void callAll(SharedTransaction transaction, CallObserver commits) {
+    private void callAll(SharedTransaction transaction, TenantScope steps, CallObserver commits) {
         List<SharedTransaction.Entry> entries = members.stream()
                 .map(Member::selection)
                 .map(each -> new SharedTransaction.Entry(
                         each.event().metadata(), !each.methods().isEmpty()))
                 .toList();
         Duration patience = dispatcher.settings(channel).slowAfter();
-        if (invoker.inRequest(() -> transaction.receive(consumer, entries, patience))) {
-            members.forEach(member -> call(member, transaction));
+        if (steps.call(() -> invoker.inRequest(() -> transaction.receive(consumer, entries, patience)))) {
+            members.forEach(member -> call(member, transaction, steps));
             commit = last.map(commits::started);
         }
     }
 
-    private void call(Member member, SharedTransaction transaction) {
+    private void call(Member member, SharedTransaction transaction, TenantScope steps) {
         member.selection().methods().forEach((target, choice) -> {
             CallOutcome outcome = new CallOutcome(target.consumer().method());
             outcome.join(transaction);
@@ -106,7 +110,7 @@ public final class ConsumerBatch {
                     member.selection().eventFor(choice),
                     outcome);
             last = Optional.of(call);
-            failure = invoker.call(target, choice, call, member.observer());
+            failure = invoker.call(target, choice, call, steps, member.observer());
             if (failure.isPresent()) {
                 throw new CallFailed();
             }

@@ -72,7 +72,16 @@ public enum ConsumerLog implements LogMessage {
     BATCH_DEADLOCK(
             348,
             Level.WARNING,
-            "A batch of the consumer '%s' has met a deadlock, so channel '%s' delivers singly for a minute. If the calls of different aggregates change the same rows, set '%s' to 1.");
+            "A batch of the consumer '%s' has met a deadlock, so channel '%s' delivers singly for a minute. If the calls of different aggregates change the same rows, set '%s' to 1."),
+    NO_TENANT(350, Level.WARNING, "The consumer '%s' cannot process event %s of channel '%s', which is kept. %s"),
+    STORE_HELD(
+            351,
+            Level.WARNING,
+            "Channel '%s' holds back the events of the store '%s' while its database is unavailable or read-only."),
+    STORE_CROWDED(
+            352,
+            Level.WARNING,
+            "Channel '%s' holds back the events of the store '%s' until one of its slow calls returns. Set '%s', or raise '%s'.");
 
     private static final int MAX_TEXT = 500;
 

@@ -54,6 +54,7 @@ public final class Dispatcher {
     private final ConsumerSupport support;
     private final EventKnowledge knowledge;
     private final Invoker invoker;
+    private final Optional<Tenancy> tenancy;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     Dispatcher(
@@ -67,7 +68,9 @@ public final class Dispatcher {
         this.channels = channels;
         this.support = beans.select(ConsumerSupport.class).get();
         this.knowledge = new EventKnowledge(firedClasses, config, support);
-        this.invoker = new Invoker(beans, support, config);
+        Requests requests = new Requests(beans);
+        this.invoker = new Invoker(beans, requests, support, config);
+        this.tenancy = Tenancy.of(beans, requests);
     }
 
     /** The channels that have consumers, as {@code @Incoming} names them. */
@@ -106,22 +109,30 @@ public final class Dispatcher {
         return support;
     }
 
+    /** Empty unless the application has a {@code Tenants} bean. */
+    public Optional<Tenancy> tenancy() {
+        return tenancy;
+    }
+
     /** Decrypts and deserializes a payload, without upcasting. A tombstone gives null. */
     public <T> @Nullable T decode(Envelope event, Class<T> type) {
         return type.cast(invoker.decode(event, type));
     }
 
     /** Calls those of one consumer's methods that take the event, or else moves its order check past the event. */
-    public Optional<Failure> deliver(String channel, String consumer, Envelope received, CallObserver observer) {
+    public Optional<Failure> deliver(
+            String channel, String consumer, Envelope received, TenantScope tenant, CallObserver observer) {
         boolean idempotent = isIdempotent(channel, consumer);
         Selection selection;
         try {
-            selection = select(channel, consumer, received);
+            selection = select(channel, consumer, received, tenant);
             if (idempotent && selection.methods().isEmpty()) {
-                support.skip(selection.event().metadata(), consumer);
+                skip(selection.event().metadata(), consumer, tenant);
             }
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
-            if (idempotent && !(e instanceof OutboxOrderException)) {
+            if (e instanceof TenantException problem) {
+                report(channel, consumer, received, problem);
+            } else if (idempotent && !(e instanceof OutboxOrderException)) {
                 support.failed(consumer);
             }
             return Optional.of(new Failure(consumer, e));
@@ -135,12 +146,31 @@ public final class Dispatcher {
                     target.traits().name(),
                     selection.eventFor(choice),
                     new CallOutcome(target.consumer().method(), policy::hasRuleFor));
-            invoker.call(target, choice, call, observer).ifPresent(cause -> {
-                logFailure(call, cause, policy);
+            invoker.call(target, choice, call, tenant, observer).ifPresent(cause -> {
+                if (cause instanceof TenantException problem) {
+                    report(channel, consumer, received, problem);
+                } else {
+                    logFailure(call, cause, policy);
+                }
                 failures.add(new Failure(call.method(), cause));
             });
         });
         return failures.stream().findFirst();
+    }
+
+    /** The event needs a tenant only if the inbox has to advance. */
+    private void skip(EventMetadata event, String consumer, TenantScope tenant) {
+        if (tenancy.isEmpty() || support.checksOrder(event, consumer)) {
+            tenant.run(() -> support.skip(event, consumer));
+        }
+    }
+
+    private void report(String channel, String consumer, Envelope event, TenantException problem) {
+        if (isIdempotent(channel, consumer)) {
+            support.failed(consumer);
+        }
+        ConsumerLog.NO_TENANT.limited(
+                limiter, channel, problem.getCause(), consumer, Call.idOf(event), channel, problem.getMessage());
     }
 
     /** The methods of one consumer that take an event. */
@@ -150,10 +180,10 @@ public final class Dispatcher {
         }
     }
 
-    Selection select(String channel, String consumer, Envelope received) {
+    Selection select(String channel, String consumer, Envelope received, TenantScope tenant) {
         Consumers all = of(channel);
         List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
-        Envelope event = support.unwrap(received);
+        Envelope event = unwrap(received);
         Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
         methods.forEach(
                 each -> select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));
@@ -161,12 +191,20 @@ public final class Dispatcher {
             checkUnknownType(all, consumer, event.metadata());
         }
         // Before the call, whose timeout would blame the event for a slow registry.
-        return new Selection(event, deserialize(all.deserializer(), event, selected.values()), selected);
+        return new Selection(event, deserialize(all.deserializer(), event, selected.values(), tenant), selected);
+    }
+
+    /** A structured CloudEvent has attributes of its own, which lack a derived tenant. */
+    private Envelope unwrap(Envelope received) {
+        Envelope event = support.unwrap(received);
+        return tenancy.flatMap(any -> received.metadata().tenant())
+                .map(tenant -> WithTenant.of(event, tenant))
+                .orElse(event);
     }
 
     /** Begins a batch for a consumer that {@link #whyNoBatches} does not object to. */
-    public ConsumerBatch newBatch(String channel, String consumer) {
-        return new ConsumerBatch(this, invoker, channel, consumer);
+    public ConsumerBatch newBatch(String channel, String consumer, TenantScope tenant) {
+        return new ConsumerBatch(this, invoker, channel, consumer, tenant);
     }
 
     /** Why a consumer's calls cannot share a transaction, as far as its declaration shows. */
@@ -210,12 +248,15 @@ public final class Dispatcher {
     }
 
     private Envelope deserialize(
-            @Nullable ChannelDeserializer deserializer, Envelope event, Collection<EventSelector.Choice> choices) {
+            @Nullable ChannelDeserializer deserializer,
+            Envelope event,
+            Collection<EventSelector.Choice> choices,
+            TenantScope tenant) {
         return deserializer == null
                         || choices.stream().allMatch(Dispatcher::takesBytes)
                         || invoker.isEncrypted(event.metadata())
                 ? event
-                : deserializer.apply(event);
+                : deserializer.apply(event, tenant);
     }
 
     private static boolean takesBytes(EventSelector.Choice choice) {

@@ -1,15 +1,10 @@
 package org.eeoutbox.relay.consumer;
 
-import static java.util.Objects.requireNonNullElseGet;
-
-import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -29,16 +24,15 @@ import org.jspecify.annotations.Nullable;
 /** Runs one call in a request context of its own: decodes the payload, calls the bean, and redacts a failure. Thread-safe. */
 final class Invoker {
 
-    private final Instance<RequestContextController> requests;
-    private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
+    private final Requests requests;
     private final BeanManager beanManager;
     private final ConsumerSupport support;
     private final PayloadDecoder decoder;
     private final Redaction redaction;
     private final PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(Invoker.class));
 
-    Invoker(Instance<Object> beans, ConsumerSupport support, Config config) {
-        this.requests = beans.select(RequestContextController.class);
+    Invoker(Instance<Object> beans, Requests requests, ConsumerSupport support, Config config) {
+        this.requests = requests;
         this.beanManager = beans.select(BeanManager.class).get();
         this.support = support;
         Instance<PayloadDeserializer> custom = beans.select(PayloadDeserializer.class);
@@ -68,7 +62,8 @@ final class Invoker {
     }
 
     /** Returns the failure. That may be an {@code Error}, which must not end the channel either. */
-    Optional<Throwable> call(ConsumerBean target, EventSelector.Choice choice, Call call, CallObserver observer) {
+    Optional<Throwable> call(
+            ConsumerBean target, EventSelector.Choice choice, Call call, TenantScope tenant, CallObserver observer) {
         CallObserver.Ending ending;
         try {
             ending = observer.started(call);
@@ -77,7 +72,7 @@ final class Invoker {
         }
         Throwable failure = null;
         try {
-            invoke(target, choice, call);
+            tenant.call(() -> requests.within(() -> invoke(target, choice, call)));
         } catch (Throwable e) {
             // After a timeout or a nack, what the method throws is only a consequence.
             Throwable cause = call.outcome().failure().orElse(e);
@@ -87,35 +82,19 @@ final class Invoker {
         return Optional.ofNullable(failure);
     }
 
-    private void invoke(ConsumerBean target, EventSelector.Choice choice, Call call) throws Exception {
-        try (Request request = new Request()) {
-            request.controller.activate();
-            Object payload = payload(target, choice, call.event());
-            target.call(
-                    beanManager,
-                    support,
-                    payload,
-                    new CurrentDelivery(target.consumer().method(), call.event().metadata(), call.outcome()));
-        }
+    private boolean invoke(ConsumerBean target, EventSelector.Choice choice, Call call) throws Exception {
+        Object payload = payload(target, choice, call.event());
+        target.call(
+                beanManager,
+                support,
+                payload,
+                new CurrentDelivery(target.consumer().method(), call.event().metadata(), call.outcome()));
+        return true;
     }
 
     /** For work that opens the persistence context, whose callbacks may use request-scoped beans. */
     boolean inRequest(BooleanSupplier work) {
-        try (Request request = new Request()) {
-            request.controller.activate();
-            return work.getAsBoolean();
-        }
-    }
-
-    /** Borrows a controller, since creating one for each call is costly. There are as many as calls have run at once. */
-    private final class Request implements AutoCloseable {
-        final RequestContextController controller = requireNonNullElseGet(idle.poll(), requests::get);
-
-        @Override
-        public void close() {
-            controller.deactivate();
-            idle.add(controller);
-        }
+        return requests.within(work::getAsBoolean);
     }
 
     /** Counts a failure that the inbox does not see, because it comes before the call. */

@@ -8,6 +8,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Utf8;
 
 /** Finds the aggregate of a received event, also of another producer. */
@@ -17,12 +18,35 @@ final class Aggregates {
     private static final String KEY = "key";
 
     /** Both parts fit the outbox's columns. */
-    record Aggregate(String type, String id) {}
+    record Aggregate(String type, String id) {
+
+        /** The aggregate of this type and id that belongs to a tenant, in its stored form. */
+        Aggregate of(String tenant) {
+            String prefix = TenantNames.prefix(TenantNames.whyInvalid(tenant).isEmpty() ? tenant : hash(tenant));
+            return new Aggregate(type, prefix + fitting(id, OutboxMessage.MAX_AGGREGATE_ID - prefix.length()));
+        }
+    }
+
+    private static final Aggregate WITHOUT_KEY = new Aggregate("record", "without key");
 
     private Aggregates() {}
 
     /** Empty for a record without a key, which no broker keeps in order with any other. */
     static Optional<Aggregate> of(EventMetadata event) {
+        return withoutTenant(event).map(aggregate -> qualify(aggregate, event));
+    }
+
+    /** The aggregate under which the event is parked. */
+    static Aggregate ofCopy(EventMetadata event) {
+        return qualify(withoutTenant(event).orElse(WITHOUT_KEY), event);
+    }
+
+    private static Aggregate qualify(Aggregate aggregate, EventMetadata event) {
+        return event.tenant().map(aggregate::of).orElse(aggregate);
+    }
+
+    /** The aggregate that the event would have if it named no tenant. */
+    static Optional<Aggregate> withoutTenant(EventMetadata event) {
         Optional<String> type = event.attribute("aggregatetype");
         if (type.isPresent() && event.aggregateId().isPresent()) {
             return event.aggregateId()
@@ -31,7 +55,7 @@ final class Aggregates {
                             fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
         }
         return (event instanceof BrokerRecord record ? record.key() : Optional.<String>empty())
-                .or(() -> Optional.ofNullable(AggregateGate.aggregateOf(event)))
+                .or(() -> Optional.ofNullable(AggregateGate.keyOf(event)))
                 .map(id -> new Aggregate(KEY, fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
     }
 
@@ -48,8 +72,10 @@ final class Aggregates {
     }
 
     private static String fitting(String text, int length) {
-        return fits(text, length)
-                ? text
-                : UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
+        return fits(text, length) ? text : hash(text);
+    }
+
+    private static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
     }
 }

@@ -49,6 +49,10 @@ interface Attempt {
         return run(observer);
     }
 
+    default Affinity affinity() {
+        return Affinity.NONE;
+    }
+
     /** Empty if the event cannot be part of a batch. */
     default Optional<Outstanding> outstanding() {
         return Optional.empty();

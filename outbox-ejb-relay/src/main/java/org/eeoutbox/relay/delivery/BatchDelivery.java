@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
@@ -24,17 +25,19 @@ final class BatchDelivery implements Batches {
     private final ConsumerSettings settings;
     private final Dispatcher dispatcher;
     private final Calls calls;
+    private final Routes routes;
     private final Map<String, Hold> holds;
     private final BatchSize size;
     private final Set<String> consumers;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     /** The holds are by consumer, and empty unless the channel parks. */
-    BatchDelivery(String channel, Dispatcher dispatcher, Calls calls, Map<String, Hold> holds) {
+    BatchDelivery(String channel, Dispatcher dispatcher, Calls calls, Routes routes, Map<String, Hold> holds) {
         this.channel = channel;
         this.settings = dispatcher.settings(channel);
         this.dispatcher = dispatcher;
         this.calls = calls;
+        this.routes = routes;
         this.holds = holds;
         this.size = new BatchSize(settings.batchSize(), settings.slowAfter(), System::nanoTime);
         this.consumers = new CopyOnWriteArraySet<>(dispatcher.consumers(channel));
@@ -58,31 +61,56 @@ final class BatchDelivery implements Batches {
         size.observe(events, nanos);
     }
 
+    /** A member of the batch's tenant. */
+    private record Routed(Member member, Route route) {}
+
     @Override
-    public boolean deliver(List<List<Member>> lanes, CallObserver watch) {
+    public boolean deliver(List<List<Member>> members, CallObserver watch) {
+        Outstanding first = members.stream()
+                .flatMap(List::stream)
+                .map(Member::event)
+                .findFirst()
+                .orElse(null);
+        Route tenant = first == null ? null : routes.admit(first.owned(), first.store());
+        if (tenant == null || !tenant.admitted()) {
+            return true;
+        }
+        List<List<Routed>> lanes =
+                members.stream().map(lane -> ofTenant(lane, tenant)).toList();
         EmptyQueues queues = new EmptyQueues(() -> lanes.stream()
                 .flatMap(List::stream)
-                .flatMap(member -> Aggregates.ordering(member.event().event().metadata()).stream())
+                .flatMap(each -> each.route().queues().stream())
+                .map(Route.Queue::aggregate)
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (String consumer : consumers) {
-            complete &= deliver(consumer, lanes, queues, watch);
+            complete &= deliver(dispatcher.newBatch(channel, consumer, tenant.scope()), consumer, lanes, queues, watch);
         }
         return complete;
     }
 
-    private boolean deliver(String consumer, List<List<Member>> lanes, EmptyQueues queues, CallObserver watch) {
+    /** The events of one local aggregate may have derived different tenants. */
+    private static List<Routed> ofTenant(List<Member> lane, Route tenant) {
+        return lane.stream()
+                .takeWhile(member -> Objects.equals(
+                        member.event().owned().tenant(), tenant.owned().tenant()))
+                .map(member -> new Routed(
+                        member,
+                        tenant.with(member.event().owned(), member.event().store())))
+                .toList();
+    }
+
+    private boolean deliver(
+            ConsumerBatch batch, String consumer, List<List<Routed>> lanes, EmptyQueues queues, CallObserver watch) {
         CallObserver observer = calls.observed(watch);
-        ConsumerBatch batch = dispatcher.newBatch(channel, consumer);
         List<Outstanding> added = new ArrayList<>();
-        for (List<Member> lane : lanes) {
-            for (Member member : lane) {
-                Outstanding event = member.event();
-                if (!mayJoin(event, consumer, queues)
-                        || !batch.add(event.event(), guard(member, added.isEmpty(), observer))) {
+        for (List<Routed> lane : lanes) {
+            for (Routed each : lane) {
+                if (!mayJoin(each, consumer, queues)
+                        || !batch.add(each.route().event(), guard(each.member(), added.isEmpty(), observer))) {
                     break; // Its successors must not pass it.
                 }
-                added.add(event);
+                added.add(each.member().event());
             }
         }
         if (added.isEmpty()) {
@@ -97,14 +125,14 @@ final class BatchDelivery implements Batches {
         return result instanceof ConsumerBatch.Committed;
     }
 
-    private boolean mayJoin(Outstanding event, String consumer, EmptyQueues ofBatch) {
-        LocalRow row = event.row();
+    private boolean mayJoin(Routed event, String consumer, EmptyQueues ofBatch) {
+        LocalRow row = event.member().event().row();
         if (row != null && !row.isClaimed()) {
             return false;
         }
         Hold hold = holds.get(consumer);
         try {
-            return hold == null || hold.isClear(event.event().metadata(), row == null ? ofBatch : row.queues());
+            return hold == null || hold.isClear(event.route(), row == null ? ofBatch : row.queues());
         } catch (RuntimeException e) {
             return false; // Its single delivery asks again.
         }

@@ -57,7 +57,18 @@ final class CallScheduler {
 
         /** Ends the delay of some of its jobs. The predicate runs under the lock. */
         void retryNow(Predicate<Job.Task> which) {
-            locked(() -> lanes.advance(job -> job.source.equals(this) && which.test(job.task)));
+            Predicate<Job> own = job -> job.source.equals(this) && which.test(job.task);
+            locked(() -> {
+                lanes.advance(own);
+                troubled.release(own);
+            });
+        }
+
+        /** Whether a lane has jobs. */
+        boolean isBusy(Object lane) {
+            boolean[] busy = {false};
+            locked(() -> busy[0] = lanes.has(lane));
+            return busy[0];
         }
 
         /** How many more of its jobs could start now. */
@@ -71,6 +82,10 @@ final class CallScheduler {
         void onCapacity(Runnable listener) {
             listeners.add(listener);
         }
+
+        void remove(Runnable listener) {
+            listeners.remove(listener);
+        }
     }
 
     private final ConsumerSettings settings;
@@ -79,12 +94,13 @@ final class CallScheduler {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
     private final Condition watch = lock.newCondition();
-    private final Lanes lanes = new Lanes(this::onReady);
+    private final Lanes lanes = new Lanes(new Readiness());
     private final List<Source> sources = new CopyOnWriteArrayList<>();
     private final Set<Run> runs = new HashSet<>();
     private final CallThreads threads;
     private final Thread watchdog;
     private final LogLimiter limiter;
+    private final TroubledStores troubled;
 
     private boolean watchdogIsIdle;
     private boolean stopped;
@@ -104,6 +120,7 @@ final class CallScheduler {
         this.batches = batches;
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
+        this.troubled = new TroubledStores(settings, lanes, runs, limiter);
         this.threads = new CallThreads(concurrency, settings.spareThreads(), factory);
         this.watchdog = factory.newThread(this::supervise);
     }
@@ -127,9 +144,31 @@ final class CallScheduler {
         watchdog.start();
     }
 
-    private void onReady(Job job) {
-        job.source.load.incrementAndGet();
-        work.signal();
+    private final class Readiness implements Lanes.Listener {
+        @Override
+        public boolean holds(Job job) {
+            boolean held = troubled.holds(job);
+            if (held) {
+                watch.signal();
+            }
+            return held;
+        }
+
+        @Override
+        public void ready(Job job) {
+            job.source.load.incrementAndGet();
+            work.signal();
+        }
+
+        @Override
+        public void withdrawn(Job job) {
+            job.source.load.decrementAndGet();
+        }
+    }
+
+    /** Whether jobs wait for a store, so that its relay should submit no more. Does not block. */
+    boolean holdsJobsOf(String store) {
+        return troubled.holdsJobsOf(store);
     }
 
     private void unload(Run run) {
@@ -189,7 +228,10 @@ final class CallScheduler {
                     job.tried = true;
                     Run run = new Run(job, batch, Thread.currentThread(), clock.getAsLong());
                     runs.add(run);
-                    if (watchdogIsIdle) {
+                    if (TroubledStores.isProbe(job)) {
+                        replace(run);
+                    }
+                    if (watchdogIsIdle || run.slow) {
                         watch.signal();
                     }
                     return run;
@@ -273,6 +315,9 @@ final class CallScheduler {
     private void release(Run run, Job.Next next) {
         runs.remove(run);
         run.reportTo(batches, clock.getAsLong());
+        if (troubled.ended(run, clock.getAsLong())) {
+            watch.signal();
+        }
         if (run.slow) {
             threads.addSlow(-1);
         } else {
@@ -311,7 +356,7 @@ final class CallScheduler {
                     changed |= inspect(run, now);
                 }
                 boolean complete = threads.fill(this::serve, this::unexpected);
-                long wait = lanes.advance(now);
+                long wait = Math.min(lanes.advance(now), troubled.probe(now));
                 if (!changed) {
                     watchdogIsIdle = runs.isEmpty() && complete;
                     watch.awaitNanos(watchdogIsIdle ? wait : Math.min(wait, TICK_NANOS));
@@ -364,14 +409,20 @@ final class CallScheduler {
         if (run.slow) {
             return false;
         }
-        run.slow = true;
-        threads.addSlow(1);
-        unload(run);
+        replace(run);
+        troubled.doubt(run.job, now);
         if (threads.areAllSlow()) {
             ConsumerLog.NO_THREADS.limited(
                     limiter, "", null, settings.channel(), threads.slow(), settings.key("timeout"));
         }
         return true;
+    }
+
+    /** Gives the run's place to a spare thread. */
+    private void replace(Run run) {
+        run.slow = true;
+        threads.addSlow(1);
+        unload(run);
     }
 
     /**

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
@@ -52,40 +51,39 @@ final class Calls {
         observers.add(observer);
     }
 
-    Optional<Failure> call(String channel, String consumer, Envelope event, CallObserver watch) {
+    Optional<Failure> call(String channel, String consumer, Route route, CallObserver watch) {
         CallObserver observer = observed(watch);
-        Optional<Failure> failure = deliver(channel, consumer, event, observer);
+        Optional<Failure> failure = deliver(channel, consumer, route, observer);
         // Our database responds, but it may have just come back. A second call tells that from another one's outage.
         return failure.filter(first ->
                                 repeats && !Blame.isExcused(first.cause()) && Blame.isConnectionFailure(first.cause()))
                         .isPresent()
-                ? deliver(channel, consumer, event, observer)
+                ? deliver(channel, consumer, route, observer)
                 : failure;
     }
 
     /** A batch locks the rows of many events in any order, so a single call can be the victim of a deadlock that is not its own. */
-    private Optional<Failure> deliver(String channel, String consumer, Envelope event, CallObserver observer) {
+    private Optional<Failure> deliver(String channel, String consumer, Route route, CallObserver observer) {
         int left = repeats && besideBatches ? DEADLOCK_REPEATS : 0;
         Optional<Failure> failure;
         do {
-            failure = dispatcher.deliver(channel, consumer, event, observer);
+            failure = dispatcher.deliver(channel, consumer, route.event(), route.scope(), observer);
         } while (left-- > 0
                 && failure.filter(each -> Blame.isDeadlock(each.cause())).isPresent());
-        return failure.map(this::blame);
+        return failure.map(each -> blame(each, route));
     }
 
     /** Treats the timeout of a call that has not returned like any other failure. */
-    Failure timedOut(String channel, Envelope event, Failure failure) {
+    Failure timedOut(String channel, Route route, Failure failure) {
         ConsumerLog.FAILED.limited(
-                limiter, failure.where(), failure.cause(), failure.where(), Call.idOf(event), channel);
-        return blame(failure);
+                limiter, failure.where(), failure.cause(), failure.where(), Call.idOf(route.event()), channel);
+        return blame(failure, route);
     }
 
-    /** A consumer may have hidden the cause of its failure, so the data source is probed. */
-    private Failure blame(Failure failure) {
+    /** A consumer may have hidden the cause of its failure, so the data source of its tenant is probed. */
+    private Failure blame(Failure failure, Route route) {
         boolean stopped = stopping.getAsBoolean();
-        if (Blame.isExcused(failure.cause())
-                || (!stopped && dispatcher.support().isDatabaseAvailable())) {
+        if (Blame.isExcused(failure.cause()) || (!stopped && !route.store().explains(failure.cause()))) {
             return failure;
         }
         return new Failure(

@@ -26,6 +26,7 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.InPlaceRetries.Tally;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.jspecify.annotations.Nullable;
@@ -154,7 +155,7 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
     public void onNext(Message<?> message) {
         try {
             Received received = new Received(message);
-            source.submit(received.lane(), received);
+            source.submit(received.lane, received);
         } finally {
             requested.set(false);
         }
@@ -184,9 +185,10 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
 
         private final Message<?> message;
         private final Assignment assignment;
+        private final Object lane;
         private final AckWindow.Slot slot;
         private @Nullable Envelope event;
-        private @Nullable Attempt attempt;
+        private volatile @Nullable Attempt attempt;
         private final InPlaceRetries retries = new InPlaceRetries(settings.onFailure(), Math::random);
 
         /** The partition was revoked between the calls of one run. */
@@ -197,30 +199,44 @@ final class ChannelSubscriber implements Subscriber<Message<?>> {
             this.assignment = assignmentOf(message);
             try {
                 event = consumers.reader().apply(message);
+                attempt = consumers.delivery().apply(event);
             } catch (RuntimeException | LinkageError e) {
                 // Each run reads it again, and fails with the cause.
             }
+            this.lane = lane();
             this.slot = window.add(
-                    assignment, lane(), event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
+                    assignment, lane, event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
         }
 
-        Object lane() {
-            return event == null
-                    ? this
-                    : Aggregates.of(event.metadata())
-                            .<Object>map(aggregate -> aggregate)
-                            .orElse(this);
+        private Object lane() {
+            Aggregate aggregate =
+                    event == null ? null : Aggregates.of(event.metadata()).orElse(null);
+            Affinity owner = attempt == null ? Affinity.NONE : attempt.affinity();
+            String tenant = owner.tenant();
+            if (aggregate == null || tenant == null || !owner.isDerived()) {
+                return aggregate == null ? this : aggregate;
+            }
+            // An earlier event whose tenant could not be derived may be this tenant's.
+            Aggregate own = aggregate.of(tenant);
+            return source.isBusy(aggregate) && !source.isBusy(own) ? aggregate : own;
+        }
+
+        /** A revoked message is only dropped, and need not wait for its store. */
+        @Override
+        public Affinity affinity() {
+            Attempt current = attempt;
+            return current == null || assignment.isRevoked() ? Affinity.NONE : current.affinity();
         }
 
         @Override
         public int batchable(int most) {
-            return event == null ? 0 : 1;
+            return attempt == null ? 0 : 1;
         }
 
         @Override
         public Optional<Job.Share> join(int events) {
-            attempt = consumers.delivery().apply(requireNonNull(event));
-            return attempt.outstanding()
+            return requireNonNull(attempt)
+                    .outstanding()
                     .filter(each -> !halted && window.start(slot) && assignment.begin())
                     .map(each -> new Job.Share(List.of(each), assignment::isRevoked, assignment::end));
         }

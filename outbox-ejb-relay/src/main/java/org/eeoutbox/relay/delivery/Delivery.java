@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,14 +10,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Call;
@@ -39,10 +41,13 @@ final class Delivery {
 
     private static final int MAX_WAITS = 8;
 
+    /** How long a row waits for another store than its own. */
+    private static final Duration OTHER_STORE = Duration.ofSeconds(2);
+
     private final String channel;
     private final Dispatcher dispatcher;
     private final Calls calls;
-    private final Supplier<Parking> parking;
+    private final Routes routes;
 
     /** By consumer; empty unless the channel parks. */
     private final Map<String, Hold> holds = new LinkedHashMap<>();
@@ -53,16 +58,16 @@ final class Delivery {
             String channel,
             Dispatcher dispatcher,
             Calls calls,
-            Supplier<Parking> parking,
+            Routes routes,
             boolean parks,
-            Consumer<ShardId> wakeRelay) {
+            BiConsumer<String, ShardId> wakeRelay) {
         this.channel = channel;
         this.dispatcher = dispatcher;
         this.calls = calls;
-        this.parking = parking;
+        this.routes = routes;
         if (parks) {
             for (String consumer : dispatcher.consumers(channel)) {
-                holds.put(consumer, new Hold(dispatcher, channel, consumer, parking, wakeRelay));
+                holds.put(consumer, new Hold(dispatcher, channel, consumer, wakeRelay));
             }
         }
     }
@@ -70,28 +75,29 @@ final class Delivery {
     /** Call it once. */
     Batches batches() {
         return dispatcher.settings(channel).batchSize() > 1
-                ? new BatchDelivery(channel, dispatcher, calls, holds)
+                ? new BatchDelivery(channel, dispatcher, calls, routes, holds)
                 : Batches.NONE;
     }
 
     Attempt received(Envelope event) {
-        return new ToAll(event, null);
+        return new ToAll(event, null, null);
     }
 
-    Attempt local(LocalRow row, String source) {
-        return new ToAll(relayed(Envelope.of(row.event(), source)), row);
+    Attempt local(LocalRow row, Tables store, String source) {
+        return new ToAll(relayed(Envelope.of(row.event(), source)), row, store);
     }
 
-    Attempt parked(LocalRow copy, String consumer) {
+    Attempt parked(LocalRow copy, Tables store, String consumer) {
         return parked(
                 copy,
+                store,
                 consumer,
                 RecordedFailure.of(copy.event().message(), consumer).filter(failure -> copy.isUntried()));
     }
 
     /** A recorded failure stands in for the copy's first call. */
-    Attempt parked(LocalRow copy, String consumer, Optional<Failure> recorded) {
-        return new OfCopy(copy, consumer, recorded);
+    Attempt parked(LocalRow copy, Tables store, String consumer, Optional<Failure> recorded) {
+        return new OfCopy(copy, store, consumer, recorded);
     }
 
     private static Envelope relayed(Envelope event) {
@@ -132,12 +138,30 @@ final class Delivery {
     }
 
     /** An attempt whose calls can time out. Its runs follow each other, apart from abandoned ones, which change nothing. */
-    private abstract class Calling implements Attempt {
+    private abstract class Calling implements Attempt, Affinity {
         private final Map<String, Failure> timedOut = new ConcurrentHashMap<>();
         final @Nullable LocalRow row;
+        final @Nullable Tables rowStore;
+        volatile boolean outage;
 
-        Calling(@Nullable LocalRow row) {
+        Calling(@Nullable LocalRow row, @Nullable Tables rowStore) {
             this.row = row;
+            this.rowStore = rowStore;
+        }
+
+        @Override
+        public Affinity affinity() {
+            return this;
+        }
+
+        @Override
+        public @Nullable Tables store() {
+            return routes.lastStoreOf(tenant());
+        }
+
+        @Override
+        public boolean metOutage() {
+            return outage;
         }
 
         @Override
@@ -149,28 +173,46 @@ final class Delivery {
             return Setback.of(consumer, failure, dispatcher.retries(channel).of(consumer));
         }
 
+        /** The relay pauses a whole channel for an outage, which is right only if it is that of the relay's own store. */
         Result result(String consumer, Optional<Failure> failure) {
-            return failure.<Result>map(each -> Failed.of(List.of(setback(consumer, each))))
-                    .orElseGet(Done::new);
+            if (failure.isEmpty()) {
+                return new Done();
+            }
+            Setback setback = setback(consumer, failure.get());
+            boolean excused = setback.kind() == Setback.Kind.OUTAGE;
+            outage = outage || excused;
+            Tables needed = store();
+            boolean elsewhere = rowStore != null && needed != null && !needed.is(rowStore);
+            return Failed.of(List.of(excused && elsewhere ? setback.asWait(OTHER_STORE) : setback));
         }
 
-        Optional<Failure> call(String consumer, Envelope event, CallObserver watch) {
+        Optional<Failure> call(String consumer, Route route, CallObserver watch) {
             Failure reported = timedOut.remove(consumer);
             if (reported != null) {
-                return Optional.of(calls.timedOut(channel, event, reported));
+                return Optional.of(calls.timedOut(channel, route, reported));
             }
-            return calls.call(channel, consumer, event, row == null ? watch : row.guard(watch));
+            return calls.call(channel, consumer, route, row == null ? watch : row.guard(watch));
         }
     }
 
     private final class ToAll extends Calling {
-        private final Envelope event;
         private final Set<String> remaining = new CopyOnWriteArraySet<>(dispatcher.consumers(channel));
+        private volatile Routes.Owned owned;
         private int waits;
 
-        ToAll(Envelope event, @Nullable LocalRow row) {
-            super(row);
-            this.event = event;
+        ToAll(Envelope event, @Nullable LocalRow row, @Nullable Tables rowStore) {
+            super(row, rowStore);
+            this.owned = routes.identify(event);
+        }
+
+        @Override
+        public @Nullable String tenant() {
+            return owned.tenant();
+        }
+
+        @Override
+        public boolean isDerived() {
+            return owned.derived();
         }
 
         @Override
@@ -180,12 +222,17 @@ final class Delivery {
 
         @Override
         public Result run(CallObserver watch, Set<String> leftOut) {
+            outage = false;
+            if (leftOut.containsAll(remaining)) {
+                return new Done();
+            }
+            Route route = route();
             List<Setback> failures = new ArrayList<>();
             for (String consumer : List.copyOf(remaining)) {
                 if (leftOut.contains(consumer)) {
                     continue;
                 }
-                Result result = serve(consumer, watch);
+                Result result = serve(consumer, route, watch);
                 if (result instanceof Done) {
                     remaining.remove(consumer);
                 } else if (result instanceof Failed failed) {
@@ -198,88 +245,109 @@ final class Delivery {
             return leftOut.containsAll(remaining) ? new Done() : new Waiting(FIRST_WAIT_NANOS << waits++);
         }
 
-        private Result serve(String consumer, CallObserver watch) {
+        private Route route() {
+            Routes.Owned found = routes.again(owned);
+            owned = found;
+            return routes.admit(found, rowStore);
+        }
+
+        private Result serve(String consumer, Route route, CallObserver watch) {
             Hold hold = holds.get(consumer);
             try {
                 if (row != null) {
                     row.requireUnchanged();
                 }
                 return hold == null
-                        ? result(consumer, call(consumer, event, watch))
-                        : callOrPark(consumer, hold, watch);
+                        ? result(consumer, call(consumer, route, watch))
+                        : callOrPark(consumer, hold, route, watch);
             } catch (RuntimeException e) {
                 return result(consumer, Optional.of(new Failure(consumer, e)));
             }
         }
 
-        private Result callOrPark(String consumer, Hold hold, CallObserver watch) {
-            Supplier<OutboxMessage> copy =
-                    () -> ParkedCopy.of(hold.channel(), event, purpose(consumer, event.metadata()));
-            OutboxEvent original = row == null ? null : row.event();
-            boolean clear = row != null && row.isClaimed() && hold.isClear(event.metadata(), row.queues());
-            Hold.Decision decision = clear ? Hold.Decision.CALL : hold.decide(event.metadata(), copy);
-            if (decision == Hold.Decision.WAIT && waits < MAX_WAITS) {
-                return new Waiting(0);
-            }
-            switch (decision) {
-                case WAIT, PARK -> hold.park(copy.get(), original);
-                case PARKED_ALREADY -> {}
-                case CALL -> {
-                    Failure failure = call(consumer, event, watch).orElse(null);
-                    if (failure == null || Blame.isExcused(failure.cause())) {
-                        return result(consumer, Optional.ofNullable(failure));
-                    }
-                    return parkFailed(setback(consumer, failure), hold, copy);
+        private Result callOrPark(String consumer, Hold hold, Route route, CallObserver watch) {
+            boolean clear = row != null && row.isClaimed() && hold.isClear(route, row.queues());
+            for (Route.Queue queue : clear ? List.<Route.Queue>of() : route.queues()) {
+                Supplier<OutboxMessage> copy = () -> copy(consumer, hold, route, queue);
+                Hold.Decision decision = hold.decide(route, queue, copy);
+                if (decision == Hold.Decision.WAIT && waits < MAX_WAITS) {
+                    return new Waiting(0);
+                }
+                if (decision == Hold.Decision.WAIT || decision == Hold.Decision.PARK) {
+                    hold.park(queue.store(), copy.get(), row == null ? null : row.event());
+                }
+                if (decision != Hold.Decision.CALL) {
+                    return new Done();
                 }
             }
-            return new Done();
+            Failure failure = call(consumer, route, watch).orElse(null);
+            return failure == null || Blame.isExcused(failure.cause())
+                    ? result(consumer, Optional.ofNullable(failure))
+                    : parkFailed(setback(consumer, failure), hold, route);
+        }
+
+        private OutboxMessage copy(String consumer, Hold hold, Route route, Route.Queue queue) {
+            Envelope event = route.event();
+            return ParkedCopy.of(hold.channel(), event, queue.aggregate(), purpose(consumer, event.metadata()));
         }
 
         /** A wait is also kept for an event that cannot be parked. */
-        private Result parkFailed(Setback setback, Hold hold, Supplier<OutboxMessage> copy) {
+        private Result parkFailed(Setback setback, Hold hold, Route route) {
+            String consumer = setback.consumer();
             if (row != null) {
-                Aggregates.ordering(event.metadata())
-                        .ifPresent(aggregate -> row.queues().forget(hold, aggregate));
+                row.queues().forget(hold, route.home());
             }
             UUID id;
             try {
-                id = hold.parkFailed(RecordedFailure.addTo(copy.get(), setback), row == null ? null : row.event());
+                OutboxMessage copy = RecordedFailure.addTo(copy(consumer, hold, route, route.home()), setback);
+                id = hold.parkFailed(route, copy, row == null ? null : row.event());
             } catch (OutboxMessageException e) {
                 if (setback.kind() == Setback.Kind.WAIT) {
                     return Failed.of(List.of(setback));
                 }
                 throw e;
             }
-            String consumer = setback.consumer();
             ConsumerLog.PARKED.limited(
-                    limiter, consumer, null, Call.idOf(event), channel, consumer, id, hold.channel());
+                    limiter, consumer, null, Call.idOf(route.event()), channel, consumer, id, hold.channel());
             return new Done();
         }
 
         @Override
         public Optional<Outstanding> outstanding() {
-            return Optional.of(new Outstanding(event, remaining, row));
+            return Optional.of(new Outstanding(owned, remaining, row, rowStore));
         }
 
         @Override
         public void skip() {
-            remaining.stream()
-                    .filter(consumer -> dispatcher.isIdempotent(channel, consumer))
-                    .filter(dispatcher.support()::rejectsGaps)
-                    .forEach(consumer -> dispatcher.support().drop(event.metadata(), consumer));
+            ConsumerSupport inbox = dispatcher.support();
+            for (String consumer : remaining) {
+                if (dispatcher.isIdempotent(channel, consumer) && inbox.rejectsGaps(consumer)) {
+                    Route route = route();
+                    route.scope().run(() -> inbox.drop(route.event().metadata(), consumer));
+                }
+            }
         }
     }
 
     private final class OfCopy extends Calling {
         private final LocalRow copy;
+        private final Tables store;
         private final String consumer;
         private final Optional<Failure> recorded;
+        private volatile @Nullable String tenant;
 
-        OfCopy(LocalRow copy, String consumer, Optional<Failure> recorded) {
-            super(copy);
+        OfCopy(LocalRow copy, Tables store, String consumer, Optional<Failure> recorded) {
+            super(copy, store);
             this.copy = copy;
+            this.store = store;
             this.consumer = consumer;
             this.recorded = recorded;
+            this.tenant = ParkedCopy.tenant(copy.event().message()).orElse(null);
+        }
+
+        @Override
+        public @Nullable String tenant() {
+            return tenant;
         }
 
         @Override
@@ -296,8 +364,15 @@ final class Delivery {
         private Result deliver(CallObserver watch) {
             OutboxMessage message = copy.event().message();
             boolean local = dispatcher.isLocal(channel);
-            Envelope event = ParkedCopy.restore(message, parking.get().followsSkip(copy.event(), consumer));
-            Optional<Failure> failure = call(consumer, local ? relayed(event) : event, watch);
+            Envelope event = ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer));
+            Route route = routes.admit(routes.identify(local ? relayed(event) : event), local ? store : null);
+            tenant = route.owned().tenant();
+            Hold hold = holds.get(consumer);
+            if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, message)) {
+                throw new RetryAfterException(
+                        "Earlier events of its aggregate are parked under its tenant.", OTHER_STORE);
+            }
+            Optional<Failure> failure = call(consumer, route, watch);
             if (failure.isEmpty()) {
                 handOver(message, event.metadata());
             }
@@ -310,8 +385,8 @@ final class Delivery {
             holds.forEach((other, hold) -> {
                 if (!other.equals(consumer) && ParkedCopy.mayBeOwedTo(message, other, failsUnknown)) {
                     takenBy(other, event)
-                            .ifPresent(method ->
-                                    hold.park(ParkedCopy.forAnother(message, hold.channel(), method), copy.event()));
+                            .ifPresent(method -> hold.park(
+                                    store, ParkedCopy.forAnother(message, hold.channel(), method), copy.event()));
                 }
             });
         }

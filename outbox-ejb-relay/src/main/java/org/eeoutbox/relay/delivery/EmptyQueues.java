@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 
 /**
- * Which aggregates of one claim or batch have no parked events, asked once for each consumer. Thread-safe.
+ * Which aggregates of one claim or batch have no parked events, asked once for each consumer and store. Thread-safe.
  *
  * <p>The answer holds for the whole claim or batch. An event's earlier ones were either finished before the question, or belong
  * to the same claim or batch. Each of those has then succeeded here, or has been {@linkplain #forget parked here}. Another node
@@ -16,8 +16,10 @@ import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
  */
 final class EmptyQueues {
 
+    private record Question(Hold hold, String store) {}
+
     private final Supplier<Set<Aggregate>> aggregates;
-    private final Map<Hold, Set<Aggregate>> known = new HashMap<>();
+    private final Map<Question, Set<Aggregate>> known = new HashMap<>();
 
     EmptyQueues(Supplier<Set<Aggregate>> aggregates) {
         this.aggregates = aggregates;
@@ -29,21 +31,22 @@ final class EmptyQueues {
     }
 
     /** False if it is not known. A question that fails is not asked again. */
-    synchronized boolean contains(Hold hold, Aggregate aggregate) {
-        Set<Aggregate> empty = known.get(hold);
+    synchronized boolean contains(Hold hold, Route.Queue queue) {
+        Question question = new Question(hold, queue.store().name());
+        Set<Aggregate> empty = known.get(question);
         if (empty == null) {
             empty = new HashSet<>();
-            known.put(hold, empty);
-            empty.addAll(hold.withoutQueue(aggregates.get()));
+            known.put(question, empty);
+            empty.addAll(hold.withoutQueue(queue.store(), aggregates.get()));
         }
-        return empty.contains(aggregate);
+        return empty.contains(queue.aggregate());
     }
 
     /** One of the aggregate's events may be about to be parked. */
-    synchronized void forget(Hold hold, Aggregate aggregate) {
-        Set<Aggregate> empty = known.get(hold);
+    synchronized void forget(Hold hold, Route.Queue queue) {
+        Set<Aggregate> empty = known.get(new Question(hold, queue.store().name()));
         if (empty != null) {
-            empty.remove(aggregate);
+            empty.remove(queue.aggregate());
         }
     }
 }

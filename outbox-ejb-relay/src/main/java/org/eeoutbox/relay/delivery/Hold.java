@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
@@ -44,21 +44,15 @@ final class Hold {
     private final Dispatcher dispatcher;
     private final String consumer;
     private final String channel;
-    private final Supplier<Parking> parking;
-    private final Consumer<ShardId> wakeRelay;
+    private final BiConsumer<String, ShardId> wakeRelay;
     private final boolean idempotent;
     private final boolean receives;
 
-    Hold(
-            Dispatcher dispatcher,
-            String incoming,
-            String consumer,
-            Supplier<Parking> parking,
-            Consumer<ShardId> wakeRelay) {
+    /** The relay is woken by its store's name. */
+    Hold(Dispatcher dispatcher, String incoming, String consumer, BiConsumer<String, ShardId> wakeRelay) {
         this.dispatcher = dispatcher;
         this.consumer = consumer;
         this.channel = Parking.channel(incoming, consumer);
-        this.parking = parking;
         this.wakeRelay = wakeRelay;
         this.idempotent = dispatcher.isIdempotent(incoming, consumer);
         this.receives = !dispatcher.isLocal(incoming);
@@ -70,16 +64,18 @@ final class Hold {
     }
 
     /** Whether an event is known to have no queue to wait behind. */
-    boolean isClear(EventMetadata event, EmptyQueues queues) {
-        return Aggregates.ordering(event)
-                .map(aggregate -> queues.contains(this, aggregate))
-                .orElse(true);
+    boolean isClear(Route route, EmptyQueues queues) {
+        return route.queues().stream().allMatch(queue -> queues.contains(this, queue));
     }
 
-    Set<Aggregate> withoutQueue(Set<Aggregate> aggregates) {
+    Set<Aggregate> withoutQueue(Tables store, Set<Aggregate> aggregates) {
         return aggregates.isEmpty()
                 ? Set.of()
-                : parking.get().withoutQueue(aggregates.stream().map(this::key).collect(toSet())).stream()
+                : store
+                        .parking()
+                        .get()
+                        .withoutQueue(aggregates.stream().map(this::key).collect(toSet()))
+                        .stream()
                         .map(key -> new Aggregate(key.type(), key.id()))
                         .collect(toSet());
     }
@@ -88,40 +84,65 @@ final class Hold {
         return new AggregateKey(channel, aggregate.type(), aggregate.id());
     }
 
-    /** The copy is made only if there is a queue. */
-    Decision decide(EventMetadata event, Supplier<OutboxMessage> copy) {
-        AggregateKey key = Aggregates.ordering(event).map(this::key).orElse(null);
-        Parking.State state = key == null ? Parking.State.EMPTY : parking.get().state(key);
-        if (key == null || state == Parking.State.EMPTY) {
+    /** Decides for one of the route's queues. The copy is made only if that exists. */
+    Decision decide(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
+        Parking parking = queue.store().parking().get();
+        AggregateKey key = key(queue.aggregate());
+        Parking.State state = parking.state(key);
+        if (state == Parking.State.EMPTY) {
             return Decision.CALL;
         }
         OutboxMessage message = copy.get();
         EventOrder order = new EventOrder(message.headers());
-        if (isOrderedByInbox(order) && parking.get().hasLater(key, order)) {
+        if (isOrderedByInbox(order) && parking.hasLater(key, order)) {
             boolean parked = Stream.concat(Stream.of(id(message)), CopyId.inEarlierRelease(message).stream())
-                    .anyMatch(parking.get()::contains);
-            return parked ? Decision.PARKED_ALREADY : callEarly(key, order);
+                    .anyMatch(parking::contains);
+            return parked ? Decision.PARKED_ALREADY : callEarly(route, parking.first(key, MAX_COMPARED), order);
         }
         // One copy settles it for nearly all events.
-        if (arrivedBefore(order, key, 1) && arrivedBefore(order, key, MAX_COMPARED)) {
+        if (arrivedBefore(order, parking.first(key, 1)) && arrivedBefore(order, parking.first(key, MAX_COMPARED))) {
             return Decision.CALL;
         }
         return state == Parking.State.DRAINING ? Decision.WAIT : Decision.PARK;
     }
 
-    private boolean arrivedBefore(EventOrder event, AggregateKey key, int copies) {
-        return parking.get().first(key, copies).stream().allMatch(event::arrivedBefore);
+    private static boolean arrivedBefore(EventOrder event, List<EventOrder> copies) {
+        return copies.stream().allMatch(event::arrivedBefore);
     }
 
     /** The inbox takes any event as the first of an aggregate that it does not know, or has forgotten. */
-    private Decision callEarly(AggregateKey key, EventOrder event) {
-        List<EventOrder> queue = parking.get().first(key, MAX_COMPARED);
-        expect(queue.stream().filter(copy -> copy.precedes(event)).findFirst().orElse(event));
+    private Decision callEarly(Route route, List<EventOrder> queue, EventOrder event) {
+        expect(
+                route,
+                queue.stream().filter(copy -> copy.precedes(event)).findFirst().orElse(event));
         return Decision.CALL;
     }
 
-    private void expect(EventOrder event) {
-        dispatcher.support().expect(ParkedCopy.metadata(event.headers()), consumer);
+    /** Without a tenant there is no inbox to tell. */
+    private void expect(Route route, EventOrder event) {
+        if (route.admitted()) {
+            route.scope().run(() -> dispatcher.support().expect(ParkedCopy.metadata(event.headers()), consumer));
+        }
+    }
+
+    /**
+     * Whether a copy that was parked without a known tenant has to wait for the tenant's own queue. That queue is older, since
+     * no event joins it while this copy is parked, unless the event may pass the copy.
+     */
+    boolean followsOwnQueue(Route route, Tables store, OutboxMessage copy) {
+        String tenant = route.owned().tenant();
+        if (tenant == null || !route.admitted() || !copy.ordered()) {
+            return false;
+        }
+        Aggregate stored = new Aggregate(copy.aggregateType(), copy.aggregateId());
+        boolean qualified = stored.id().startsWith(TenantNames.prefix(tenant));
+        if (qualified && store.is(route.parksIn())) {
+            return false;
+        }
+        EventOrder order = new EventOrder(copy.headers());
+        // A listed store may be in the default store's database, where the copy finds itself.
+        return route.parksIn().parking().get().first(key(qualified ? stored : stored.of(tenant)), 1).stream()
+                .anyMatch(first -> !first.equals(order) && !order.precedes(first) && !order.arrivedBefore(first));
     }
 
     private boolean isOrderedByInbox(EventOrder event) {
@@ -134,11 +155,11 @@ final class Hold {
     }
 
     /** Like {@link #park}, after a failure, which the inbox may not have seen. */
-    UUID parkFailed(OutboxMessage copy, @Nullable OutboxEvent row) {
+    UUID parkFailed(Route route, OutboxMessage copy, @Nullable OutboxEvent row) {
         Optional.of(new EventOrder(copy.headers()))
                 .filter(this::isOrderedByInbox)
-                .ifPresent(this::expect);
-        return park(copy, row);
+                .ifPresent(order -> expect(route, order));
+        return park(route.parksIn(), copy, row);
     }
 
     /**
@@ -147,10 +168,11 @@ final class Hold {
      * @param row from which the copy is made; null for a broker's message
      * @throws Run.Abandoned if an operator has removed or changed the row
      */
-    UUID park(OutboxMessage copy, @Nullable OutboxEvent row) {
+    UUID park(Tables store, OutboxMessage copy, @Nullable OutboxEvent row) {
         UUID id = id(copy);
         boolean sorted = isOrderedByInbox(new EventOrder(copy.headers()));
-        wakeRelay.accept(parking.get().park(id, copy, sorted, row).orElseThrow(Run.Abandoned::new));
+        wakeRelay.accept(
+                store.name(), store.parking().get().park(id, copy, sorted, row).orElseThrow(Run.Abandoned::new));
         return id;
     }
 

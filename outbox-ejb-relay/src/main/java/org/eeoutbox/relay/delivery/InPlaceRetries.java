@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.TenantException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +24,10 @@ final class InPlaceRetries {
      */
     record Tally(Setback last, int failures, int attempts, long dueAt) {
 
+        /** Never while its tenant is the problem, so that the message is neither skipped nor nacked. */
         boolean isExhausted() {
             return last.kind() == Setback.Kind.PERMANENT
-                    || (last.kind() == Setback.Kind.ATTEMPT
+                    || (kindOf(last) == Setback.Kind.ATTEMPT
                             && attempts >= last.policy().attempts().maxAttempts());
         }
     }
@@ -60,18 +62,23 @@ final class InPlaceRetries {
     }
 
     private Tally next(@Nullable Tally before, Setback setback, long now) {
-        boolean counts = setback.kind() == Setback.Kind.ATTEMPT || setback.kind() == Setback.Kind.PERMANENT;
+        Setback.Kind kind = kindOf(setback);
+        boolean counts = kind == Setback.Kind.ATTEMPT || kind == Setback.Kind.PERMANENT;
         int failures = before == null ? 1 : before.failures() + 1;
         int attempts = (before == null ? 0 : before.attempts()) + (counts ? 1 : 0);
         RetryDelays delays = new RetryDelays(setback.policy(), onFailure, random);
         long delay =
-                switch (setback.kind()) {
+                switch (kind) {
                     case OUTAGE -> delays.afterOutage(failures);
                     case PERMANENT -> delays.afterAttempt(Integer.MAX_VALUE);
                     case ATTEMPT -> delays.afterAttempt(attempts);
                     case WAIT -> setback.delay().toNanos();
                 };
         return new Tally(setback, failures, attempts, now + delay);
+    }
+
+    private static Setback.Kind kindOf(Setback setback) {
+        return TenantException.isIn(setback.cause()) ? Setback.Kind.OUTAGE : setback.kind();
     }
 
     Optional<Tally> firstWait() {

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -20,6 +21,11 @@ final class Job {
 
         /** A call is stuck and has failed. Another thread runs the task again for what remains to be done. Must not block. */
         default void timedOut(String consumer, Failure failure) {}
+
+        /** Must not block. */
+        default Affinity affinity() {
+            return Affinity.NONE;
+        }
 
         /** How many events it can add to a batch: its own, and later ones of its aggregate that have no job yet. Must not block. */
         default int batchable(int most) {
@@ -75,6 +81,10 @@ final class Job {
         this.source = source;
         this.lane = lane;
         this.task = task;
+    }
+
+    boolean hasTenantOf(Job other) {
+        return Objects.equals(task.affinity().tenant(), other.task.affinity().tenant());
     }
 
     /** A job that has been tried runs singly. */

@@ -7,7 +7,7 @@ import org.eeoutbox.relay.consumer.CallObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs that one thread has taken to run together: the first jobs of several lanes. It finishes those that it has delivered
+ * The jobs that one thread has taken to run together: the first jobs of several lanes, all of one tenant. It finishes those that it has delivered
  * to all their consumers, and returns the others to their lanes, where they run singly.
  */
 final class JobBatch implements Job.Task {
@@ -41,16 +41,16 @@ final class JobBatch implements Job.Task {
         int mostLanes = 1 + waiting.ready() / (idleThreads + 1);
         Job next = first;
         while (next != null) {
-            batch.add(waiting.of(next), size);
-            next = batch.events < size && batch.lanes.size() < mostLanes ? waiting.pollBatchable() : null;
+            batch.add(waiting.of(next), first, size);
+            next = batch.events < size && batch.lanes.size() < mostLanes ? waiting.pollBatchable(first) : null;
         }
         return batch.events > 1 ? batch : null;
     }
 
-    private void add(Iterable<Job> lane, int size) {
+    private void add(Iterable<Job> lane, Job first, int size) {
         List<Part> parts = new ArrayList<>();
         for (Job job : lane) {
-            int count = events < size ? job.batchable(size - events) : 0;
+            int count = events < size && (parts.isEmpty() || job.hasTenantOf(first)) ? job.batchable(size - events) : 0;
             if (count == 0) {
                 break;
             }

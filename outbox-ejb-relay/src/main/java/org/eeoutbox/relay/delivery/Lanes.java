@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +18,26 @@ final class Lanes {
     private final Map<Object, Queue<Job>> lanes = new HashMap<>();
     private final Queue<Job> ready = new ArrayDeque<>();
     private final Queue<Job> delayed = new PriorityQueue<>((one, other) -> Long.signum(one.dueAt - other.dueAt));
-    private final Consumer<Job> onReady;
+    private final Listener listener;
 
-    Lanes(Consumer<Job> onReady) {
-        this.onReady = onReady;
+    /** Follows which jobs are ready. */
+    interface Listener {
+
+        /** Whether it has taken the job instead, to make it ready later. */
+        boolean holds(Job job);
+
+        void ready(Job job);
+
+        /** It {@linkplain #holds holds} a job that was ready. */
+        void withdrawn(Job job);
+    }
+
+    Lanes(Listener listener) {
+        this.listener = listener;
+    }
+
+    boolean has(Object lane) {
+        return lanes.containsKey(lane);
     }
 
     void add(Job job) {
@@ -38,12 +53,12 @@ final class Lanes {
         return ready.poll();
     }
 
-    /** The first ready job that can join a batch. */
+    /** The first ready job that can join the batch of another. */
     @Nullable
-    Job pollBatchable() {
+    Job pollBatchable(Job first) {
         for (Iterator<Job> jobs = ready.iterator(); jobs.hasNext(); ) {
             Job job = jobs.next();
-            if (job.batchable(1) > 0) {
+            if (job.batchable(1) > 0 && job.hasTenantOf(first)) {
                 jobs.remove();
                 return job;
             }
@@ -99,7 +114,21 @@ final class Lanes {
     }
 
     void makeReady(Job job) {
-        ready.add(job);
-        onReady.accept(job);
+        if (!listener.holds(job)) {
+            ready.add(job);
+            listener.ready(job);
+        }
+    }
+
+    /** Offers the ready jobs to the listener again. */
+    void reconsider() {
+        for (int left = ready.size(); left > 0; left--) {
+            Job job = ready.remove();
+            if (listener.holds(job)) {
+                listener.withdrawn(job);
+            } else {
+                ready.add(job);
+            }
+        }
     }
 }

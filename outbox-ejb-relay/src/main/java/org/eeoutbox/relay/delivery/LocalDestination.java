@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
+import org.eeoutbox.spi.Tenants;
 import org.eeoutbox.spi.broker.SendAbortedException;
 
 /**
@@ -31,6 +33,7 @@ final class LocalDestination implements Destination {
     private record Sent(Job job, LocalRow row) {}
 
     private final String channel;
+    private final String storeName;
     private final Supplier<Parking> store;
     private final CallScheduler scheduler;
     private final CallScheduler.Source source;
@@ -38,6 +41,7 @@ final class LocalDestination implements Destination {
     private final Function<OutboxEvent, Optional<String>> whyUnknown;
     private final boolean byClaim;
     private final Map<UUID, Sent> sends = new ConcurrentHashMap<>();
+    private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
@@ -62,10 +66,34 @@ final class LocalDestination implements Destination {
         this.channel = channel;
         this.scheduler = scheduler;
         this.source = byClaim ? scheduler.newBatchSource() : scheduler.newSource();
+        this.storeName = Tenants.DEFAULT_STORE;
         this.store = store;
         this.delivery = delivery;
         this.whyUnknown = whyUnknown;
         this.byClaim = byClaim;
+    }
+
+    private LocalDestination(LocalDestination sibling, Tables store, Function<LocalRow, Attempt> delivery) {
+        this.channel = sibling.channel;
+        this.scheduler = sibling.scheduler;
+        this.source = sibling.source;
+        this.storeName = store.name();
+        this.store = store.parking();
+        this.delivery = delivery;
+        this.whyUnknown = sibling.whyUnknown;
+        this.byClaim = sibling.byClaim;
+    }
+
+    /** The same channel in another store. The two share their capacity, so a store that sends nothing costs nothing. */
+    LocalDestination in(Tables other, Function<LocalRow, Attempt> delivery) {
+        return new LocalDestination(this, other, delivery);
+    }
+
+    /** Its relay has stopped. */
+    void close() {
+        capacityListeners.forEach(source::remove);
+        sends.values().forEach(sent -> scheduler.cancel(sent.job()));
+        wakeRelay = shard -> {};
     }
 
     @Override
@@ -99,6 +127,11 @@ final class LocalDestination implements Destination {
             this.link = link;
             this.attempt = link.attempt();
             this.result = result;
+        }
+
+        @Override
+        public Affinity affinity() {
+            return attempt.affinity();
         }
 
         @Override
@@ -143,11 +176,12 @@ final class LocalDestination implements Destination {
 
     @Override
     public int capacity() {
-        return source.capacity();
+        return scheduler.holdsJobsOf(storeName) ? 0 : source.capacity();
     }
 
     @Override
     public void onCapacity(Runnable wakeUp) {
+        capacityListeners.add(wakeUp);
         source.onCapacity(wakeUp);
     }
 

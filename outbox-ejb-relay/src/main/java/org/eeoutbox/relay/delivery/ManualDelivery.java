@@ -19,7 +19,7 @@ import org.eeoutbox.relay.engine.AttributedFailure;
 
 /**
  * The engine's delivery without its schedulers, for the test kit: each method makes one attempt on the calling thread, and
- * returns the first failure. Calls have no timeout. Thread-safe.
+ * returns the first failure. Calls have no timeout, and the default store stands for all. Thread-safe.
  */
 public final class ManualDelivery {
 
@@ -36,16 +36,20 @@ public final class ManualDelivery {
     private static final Duration NEVER = Duration.ofDays(1);
 
     private final Supplier<Parking> parking;
+    private final Tables store;
     private final Map<String, Delivery> deliveries = new HashMap<>();
     private final Map<String, Parked> parked = new HashMap<>();
 
     /** Unless {@code parks} is set, a channel with {@code on-failure=quarantine} fails like any other. */
     public ManualDelivery(Dispatcher dispatcher, Supplier<Parking> parking, boolean parks) {
         this.parking = parking;
+        Routes routes = new Routes(dispatcher, parking, true);
+        this.store = routes.defaultStore();
         Calls calls = Calls.once(dispatcher);
         for (String channel : dispatcher.channels()) {
             boolean configured = dispatcher.settings(channel).parks();
-            Delivery delivery = new Delivery(channel, dispatcher, calls, parking, parks && configured, shard -> {});
+            Delivery delivery =
+                    new Delivery(channel, dispatcher, calls, routes, parks && configured, (name, shard) -> {});
             deliveries.put(channel, delivery);
             for (String consumer : configured ? dispatcher.consumers(channel) : List.<String>of()) {
                 parked.put(Parking.channel(channel, consumer), new Parked(delivery, consumer));
@@ -67,7 +71,7 @@ public final class ManualDelivery {
     public Optional<Nack> claimed(OutboxEvent event, String source) {
         LocalRow row = new LocalRow(event, parking);
         Parked copy = parked.get(event.channel());
-        return run(copy == null ? of(event.channel()).local(row, source) : withoutWait(copy, row))
+        return run(copy == null ? of(event.channel()).local(row, store, source) : withoutWait(copy, row))
                 .map(failed -> new Nack(failed.failure().cause(), LocalNacks.of(failed, NEVER)));
     }
 
@@ -76,6 +80,7 @@ public final class ManualDelivery {
         return copy.delivery()
                 .parked(
                         row,
+                        store,
                         copy.consumer(),
                         RecordedFailure.of(row.event().message(), copy.consumer())
                                 .filter(failure -> failure.cause() instanceof PermanentFailureException)

@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.Set;
-import org.eeoutbox.internal.consumer.Envelope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param consumers those that have yet to get the event; a batch removes its own after the commit
  * @param row null for a broker's message
+ * @param store that of the row
  */
 record Outstanding(
-        Envelope event, Set<String> consumers, @Nullable LocalRow row) {
+        Routes.Owned owned,
+        Set<String> consumers,
+        @Nullable LocalRow row,
+        @Nullable Tables store) {
 
     boolean isDone() {
         return consumers.isEmpty();

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.delivery.Aggregates.Aggregate;
 import org.eeoutbox.spi.Utf8;
 
@@ -25,7 +27,7 @@ import org.eeoutbox.spi.Utf8;
  * <p>The payload stays as it was received, and so do most headers. A CloudEvents attribute becomes the header
  * {@code ce.<name>}, and a detail of the broker's record {@code outbox.<name>}. A header or attribute whose name the outbox
  * does not allow becomes {@code outbox.header.<n>} or {@code outbox.attribute.<n>}, with the URL-encoded name, an equals sign
- * and the value.
+ * and the value. The copy of a tenant's event is stored as that tenant's, in the form of {@link TenantNames}.
  */
 final class ParkedCopy {
 
@@ -49,8 +51,8 @@ final class ParkedCopy {
     private static final String CONTENT_TYPE = "content-type";
     private static final String DATA_CONTENT_TYPE = "datacontenttype";
     private static final String NO_CONTENT_TYPE = "application/octet-stream";
-    private static final Pattern PLAIN_HEADER =
-            Pattern.compile("(?!ce[._]|outbox\\.|(?i:content-type)$)[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    private static final Pattern PLAIN_HEADER = Pattern.compile(
+            "(?!ce[._]|outbox\\.|" + TenantNames.ATTRIBUTE + "$|(?i:content-type)$)[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     private static final Pattern PLAIN_ATTRIBUTE = Pattern.compile("[A-Za-z0-9._-]{1,90}");
 
     private ParkedCopy() {}
@@ -61,8 +63,12 @@ final class ParkedCopy {
      * @param purpose the header {@link #METHOD}, {@link #TAKEN_BY} or {@link #UNKNOWN_TO}
      */
     static OutboxMessage of(String channel, Envelope event, Map.Entry<String, String> purpose) {
+        return of(channel, event, Aggregates.ofCopy(event.metadata()), purpose);
+    }
+
+    /** The same for the queue of a given aggregate. */
+    static OutboxMessage of(String channel, Envelope event, Aggregate aggregate, Map.Entry<String, String> purpose) {
         EventMetadata metadata = event.metadata();
-        Aggregate aggregate = Aggregates.of(metadata).orElse(new Aggregate("record", "without key"));
         Map<String, String> attributes = new TreeMap<>(metadata.attributes());
         Map<String, String> headers = new TreeMap<>(metadata.headers());
         String contentType = metadata.attribute(DATA_CONTENT_TYPE)
@@ -82,8 +88,12 @@ final class ParkedCopy {
                         .filter(text -> text.matches("[1-9][0-9]{0,8}"))
                         .map(Integer::valueOf)
                         .orElse(1));
+        Optional<String> tenant =
+                metadata.tenant().filter(name -> TenantNames.whyInvalid(name).isEmpty());
+        tenant.ifPresent(name -> headers.remove(TenantNames.ATTRIBUTE, name));
         write(message, attributes, PLAIN_ATTRIBUTE, ATTRIBUTE, ESCAPED_ATTRIBUTE);
         write(message, headers, PLAIN_HEADER, "", ESCAPED_HEADER);
+        tenant.ifPresent(name -> message.extension(TenantNames.ATTRIBUTE, name));
         message.header(purpose.getKey(), purpose.getValue());
         if (metadata instanceof BrokerRecord record) {
             record.details().forEach((name, value) -> message.header(OWN + name, encodable(value)));
@@ -158,6 +168,11 @@ final class ParkedCopy {
         return new Envelope(metadata(stored, copy.contentType()), copy.payload().orElse(null));
     }
 
+    /** The tenant as whom a copy is delivered, if it names one. */
+    static Optional<String> tenant(OutboxMessage copy) {
+        return Optional.ofNullable(copy.headers().get(ATTRIBUTE + TenantNames.ATTRIBUTE));
+    }
+
     /** Without the content type. */
     static EventMetadata metadata(Map<String, String> stored) {
         return metadata(stored, NO_CONTENT_TYPE);
@@ -174,7 +189,7 @@ final class ParkedCopy {
             } else if (name.startsWith(ATTRIBUTE)) {
                 attributes.put(name.substring(ATTRIBUTE.length()), value);
             } else {
-                headers.put(name, value);
+                headers.putIfAbsent(name, value);
             }
         });
         if (!contentType.equals(NO_CONTENT_TYPE)) {

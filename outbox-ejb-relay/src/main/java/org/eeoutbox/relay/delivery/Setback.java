@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery;
 import java.time.Duration;
 import org.eeoutbox.relay.consumer.Dispatcher.Failure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.consumer.TenantException;
 
 /**
  * One consumer's failure, and what that consumer's policy makes of it.
@@ -26,6 +27,9 @@ record Setback(String consumer, Failure failure, RetryPolicy policy, Kind kind, 
         if (Blame.isExcused(failure.cause())) {
             return new Setback(consumer, failure, policy, Kind.OUTAGE, Duration.ZERO);
         }
+        if (TenantException.isIn(failure.cause())) {
+            return new Setback(consumer, failure, policy, Kind.ATTEMPT, Duration.ZERO);
+        }
         return policy.ruleFor(failure.cause())
                 .map(rule -> new Setback(
                         consumer,
@@ -34,6 +38,11 @@ record Setback(String consumer, Failure failure, RetryPolicy policy, Kind kind, 
                         rule.retryAfter().isPresent() ? Kind.WAIT : Kind.PERMANENT,
                         rule.retryAfter().orElse(Duration.ZERO)))
                 .orElseGet(() -> new Setback(consumer, failure, policy, Kind.ATTEMPT, Duration.ZERO));
+    }
+
+    /** The same failure, for which only the event's own aggregate waits. */
+    Setback asWait(Duration wait) {
+        return new Setback(consumer, failure, policy, Kind.WAIT, wait);
     }
 
     Throwable cause() {

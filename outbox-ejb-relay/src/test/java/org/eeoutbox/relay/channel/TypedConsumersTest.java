@@ -182,6 +182,11 @@ class TypedConsumersTest {
         public void skip(EventMetadata event, String consumer) {}
 
         @Override
+        public boolean checksOrder(EventMetadata event, String consumer) {
+            return false;
+        }
+
+        @Override
         public boolean rejectsGaps(String consumer) {
             return false;
         }

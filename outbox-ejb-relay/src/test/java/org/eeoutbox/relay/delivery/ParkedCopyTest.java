@@ -7,6 +7,7 @@ import java.util.Map;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.junit.jupiter.api.Test;
 
 class ParkedCopyTest {
@@ -44,6 +45,20 @@ class ParkedCopyTest {
                 .contains(METHOD)
                 .hasSize(headers.size() + 1);
         assertThat((byte[]) restored.payload()).containsExactly(0, -1, 7);
+    }
+
+    @Test
+    void onlyTheAttributeMakesACopyATenants() {
+        Map<String, String> claim = Map.of("outboxtenant", "globex", "outbox_extensions", "outboxtenant");
+        OutboxMessage named =
+                ParkedCopy.of("orders@billing", event(Map.of("subject", "7", "outboxtenant", "acme"), claim), METHOD);
+        OutboxMessage unnamed = ParkedCopy.of("orders@billing", event(Map.of("subject", "7"), claim), METHOD);
+
+        assertThat(named.aggregateId()).isEqualTo("acme/7");
+        assertThat(TenantNames.of(named)).contains("acme");
+        assertThat(ParkedCopy.restore(named, false).metadata().tenant()).contains("acme");
+        assertThat(ParkedCopy.restore(named, false).metadata().headers()).containsAllEntriesOf(claim);
+        assertThat(TenantNames.of(unnamed)).isEmpty();
     }
 
     /** Later releases must read these rows. */

@@ -68,6 +68,12 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
+    public boolean checksOrder(EventMetadata event, String consumer) {
+        return !inbox.ignoresOrder(consumer)
+                && Headers.read(event).flatMap(ReceivedEvent::position).isPresent();
+    }
+
+    @Override
     public boolean rejectsGaps(String consumer) {
         return inbox.rejectsGaps(consumer);
     }

@@ -97,6 +97,10 @@ public class TransactionalInbox implements Inbox {
         });
     }
 
+    boolean ignoresOrder(String consumer) {
+        return settings.order(consumer) == OrderPolicy.IGNORE;
+    }
+
     boolean rejectsGaps(String consumer) {
         return settings.order(consumer).rejects(Arrival.GAP);
     }

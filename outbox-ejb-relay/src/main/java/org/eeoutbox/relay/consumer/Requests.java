@@ -1,0 +1,69 @@
+package org.eeoutbox.relay.consumer;
+
+import static java.util.Objects.requireNonNullElseGet;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.context.spi.AlterableContext;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** Provides CDI's request context on threads that have none. Thread-safe. */
+final class Requests {
+
+    private final Instance<RequestContextController> controllers;
+    private final BeanManager beanManager;
+
+    /** Creating a controller for each call is costly. There are as many as have been used at once. */
+    private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
+
+    private volatile @Nullable List<Bean<?>> scoped;
+
+    Requests(Instance<Object> beans) {
+        this.controllers = beans.select(RequestContextController.class);
+        this.beanManager = beans.select(BeanManager.class).get();
+    }
+
+    /** Uses the thread's request if it has one, and otherwise a new one. */
+    <T, E extends Exception> T within(TenantScope.Work<T, E> work) throws E {
+        try (Request request = new Request()) {
+            request.controller.activate();
+            return work.run();
+        }
+    }
+
+    /** Returns what destroys the beans that the thread's request gets from now on. */
+    Runnable checkpoint() {
+        AlterableContext context = (AlterableContext) beanManager.getContext(RequestScoped.class);
+        List<Bean<?>> absent =
+                scoped().stream().filter(bean -> context.get(bean) == null).toList();
+        return () -> absent.stream().filter(bean -> context.get(bean) != null).forEach(context::destroy);
+    }
+
+    private List<Bean<?>> scoped() {
+        List<Bean<?>> known = scoped;
+        if (known == null) {
+            known = beanManager.getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                    .filter(bean -> bean.getScope().equals(RequestScoped.class))
+                    .toList();
+            scoped = known;
+        }
+        return known;
+    }
+
+    private final class Request implements AutoCloseable {
+        final RequestContextController controller = requireNonNullElseGet(idle.poll(), controllers::get);
+
+        @Override
+        public void close() {
+            controller.deactivate();
+            idle.add(controller);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RelayedEvent;
+import org.eeoutbox.internal.tenant.TenantNames;
+
+/** Shows a tenant as an attribute of an event that did not arrive with it. Immutable. */
+public class WithTenant implements EventMetadata {
+
+    private final EventMetadata event;
+    private final String tenant;
+
+    private WithTenant(EventMetadata event, String tenant) {
+        this.event = event;
+        this.tenant = tenant;
+    }
+
+    /** The same event, still recognisable as a local one or as a broker's record. */
+    public static Envelope of(Envelope event, String tenant) {
+        return event.metadata().tenant().filter(tenant::equals).isPresent()
+                ? event
+                : new Envelope(of(event.metadata(), tenant), event.payload());
+    }
+
+    private static EventMetadata of(EventMetadata event, String tenant) {
+        if (event instanceof RelayedEvent relayed) {
+            return new RelayedEvent(of(relayed.event(), tenant));
+        }
+        return event instanceof BrokerRecord record
+                ? new OfRecord(event, tenant, record)
+                : new WithTenant(event, tenant);
+    }
+
+    @Override
+    public Optional<String> attribute(String name) {
+        return name.equals(TenantNames.ATTRIBUTE) ? Optional.of(tenant) : event.attribute(name);
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return event.header(name);
+    }
+
+    @Override
+    public Map<String, String> attributes() {
+        Map<String, String> all = new TreeMap<>(event.attributes());
+        all.put(TenantNames.ATTRIBUTE, tenant);
+        return all;
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return event.headers();
+    }
+
+    private static final class OfRecord extends WithTenant implements BrokerRecord {
+        private final BrokerRecord record;
+
+        OfRecord(EventMetadata event, String tenant, BrokerRecord record) {
+            super(event, tenant);
+            this.record = record;
+        }
+
+        @Override
+        public Optional<String> key() {
+            return record.key();
+        }
+
+        @Override
+        public Map<String, String> details() {
+            return record.details();
+        }
+    }
+}
