@@ -15,9 +15,11 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.consumer.EventSelector;
+import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadSerializer;
@@ -32,10 +34,19 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
         for (OutboxMessage message : messages) {
             Envelope envelope = envelope(message);
             selector.select(envelope.metadata())
-                    .map(choice -> type.cast(dispatcher.decode(envelope, (Class<?>) choice.javaType())))
+                    .map(choice -> type.cast(
+                            scopeOf(message).call(() -> dispatcher.decode(envelope, (Class<?>) choice.javaType()))))
                     .ifPresent(events::add);
         }
         return List.copyOf(events);
+    }
+
+    /** A deserializer or a key may depend on the tenant. */
+    private TenantScope scopeOf(OutboxMessage message) {
+        return dispatcher
+                .tenancy()
+                .flatMap(tenancy -> TenantNames.of(message).map(tenancy::scope))
+                .orElse(TenantScope.NONE);
     }
 
     OutboxMessage encode(String channel, Object event) {

@@ -3,6 +3,7 @@ package org.eeoutbox.testing.junit;
 import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -30,6 +31,7 @@ public final class TestOutbox {
     private final Consumers consumers;
     private final ManualRelay relay;
     private final OperationsDatabase operations;
+    private final TenantView tenant;
 
     TestOutbox(Container container) {
         Instance<Object> beans = container.beans();
@@ -41,6 +43,42 @@ public final class TestOutbox {
         consumers = new Consumers(dispatcher, beans.select(Parking.class)::get);
         relay = new ManualRelay(beans, consumers);
         operations = beans.select(OperationsDatabase.class).get();
+        tenant = new TenantView(dispatcher.tenancy(), Optional.empty());
+    }
+
+    private TestOutbox(TestOutbox all, TenantView tenant) {
+        this.transactions = all.transactions;
+        this.stored = all.stored;
+        this.codec = all.codec;
+        this.consumers = all.consumers;
+        this.relay = all.relay;
+        this.operations = all.operations;
+        this.tenant = tenant;
+    }
+
+    /**
+     * Gives the same outbox as one tenant sees it. Its lists have only that tenant's events, with the aggregate ids that the
+     * application gave them. Its {@code receive} delivers an event of that tenant, which need not exist, and its transactions
+     * {@linkplain #runAs run as} that tenant. The other methods, such as {@link #relay}, still act on all tenants.
+     *
+     * @param name the tenant
+     * @return a view of this outbox
+     * @throws IllegalArgumentException if no tenant can have that name
+     */
+    public TestOutbox forTenant(String name) {
+        return new TestOutbox(this, tenant.of(name));
+    }
+
+    /**
+     * Runs code as a tenant, through the application's {@link org.eeoutbox.spi.Tenants} bean. It begins no transaction.
+     *
+     * @param name a tenant that exists
+     * @param work the code
+     * @throws IllegalArgumentException if the bean does not know the tenant
+     * @throws IllegalStateException if the application has no such bean
+     */
+    public void runAs(String name, Runnable work) {
+        tenant.of(name).run(work);
     }
 
     /**
@@ -72,7 +110,7 @@ public final class TestOutbox {
      * @return the messages, in the order of their acks
      */
     public List<OutboxMessage> published() {
-        return relay.published();
+        return tenant.select(relay.published());
     }
 
     /**
@@ -160,7 +198,9 @@ public final class TestOutbox {
     public void relay() {
         transactions.requireNone("relay()");
         stored.skipRetryDelays();
-        relay.run(pending().size());
+        relay.run(transactions
+                .outside(() -> stored.in(StoredEvents.PENDING, StoredEvents.WAITING))
+                .size());
         consumers.report();
     }
 
@@ -207,7 +247,7 @@ public final class TestOutbox {
     public void receive(OutboxMessage message) {
         transactions.requireNone("receive()");
         String channel = known(message.channel().orElse(""), consumers.channels(), "Channels with typed consumers");
-        consumers.fromOtherService(channel, message);
+        consumers.fromOtherService(channel, tenant.stored(message));
         consumers.report();
     }
 
@@ -255,7 +295,7 @@ public final class TestOutbox {
      * @param work the code
      */
     public void inTransaction(Runnable work) {
-        transactions.run(work);
+        tenant.run(() -> transactions.run(work));
     }
 
     /**
@@ -264,7 +304,7 @@ public final class TestOutbox {
      * @param work the code
      */
     public void inRolledBackTransaction(Runnable work) {
-        transactions.runAndRollBack(work);
+        tenant.run(() -> transactions.runAndRollBack(work));
     }
 
     /**
@@ -277,7 +317,7 @@ public final class TestOutbox {
     }
 
     private List<OutboxMessage> read(String... tables) {
-        return transactions.outside(() -> stored.in(tables));
+        return tenant.select(transactions.outside(() -> stored.in(tables)));
     }
 
     private static String known(String channel, Set<String> channels, String label) {
