@@ -130,6 +130,24 @@ class RunbookIT {
     }
 
     @Test
+    @DisplayName("A consumer keeps asking to wait")
+    void aReleaseEndsARequestedWait() throws SQLException {
+        shop.requestedWait = Duration.ofHours(1);
+        UUID waiting = shop.fire("4711", "{}");
+        UUID successor = shop.fire("4711", "{}");
+        shop.drain();
+
+        assertThat(run("find")).containsPattern(waiting + ".*retry-after");
+        assertThat(shop.published()).isEmpty();
+
+        shop.requestedWait = Duration.ZERO;
+        run("release");
+        shop.drain();
+
+        assertThat(shop.published()).containsExactly(waiting, successor);
+    }
+
+    @Test
     @DisplayName("Outage")
     void aBrokerThatReturnsEmptyGetsEveryEvent() throws SQLException {
         UUID lost = shop.fire("1", "{}");

@@ -17,16 +17,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.jpa.capture.PlainCapture;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.relay.engine.AttributedFailure;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.engine.RetryTerms;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
@@ -43,6 +46,7 @@ final class ShopNode {
     final List<OutboxEvent> topic = new CopyOnWriteArrayList<>();
     final List<Throwable> outages = new CopyOnWriteArrayList<>();
     volatile boolean brokerAvailable = true;
+    volatile Duration requestedWait = Duration.ZERO;
     volatile int maxBytes = Integer.MAX_VALUE;
 
     private final DataSource source;
@@ -112,6 +116,12 @@ final class ShopNode {
     private CompletionStage<Void> publish(OutboxEvent event) {
         if (!brokerAvailable) {
             return CompletableFuture.failedFuture(new IOException("Connection refused"));
+        }
+        if (!requestedWait.isZero()) {
+            return CompletableFuture.failedFuture(new AttributedFailure(
+                    "Mailer.send",
+                    new RetryAfterException("Too many requests", requestedWait),
+                    new RetryTerms(List.of(), false, requestedWait)));
         }
         if (event.message().payload().orElseThrow().length > maxBytes) {
             return CompletableFuture.failedFuture(new IllegalArgumentException("Record too large"));
