@@ -82,7 +82,7 @@ record Plan(
     /** Takes about ten minutes on two cores. */
     static Plan quick(int rounds) {
         return new Plan(
-                3,
+                10,
                 rounds,
                 50_000,
                 40_000,
