@@ -43,7 +43,8 @@ import java.lang.annotation.Target;
  *
  * <p><b>The order</b> of each aggregate's events is checked where they tell it, see
  * {@code outbox.inbox.<consumer>.order}: {@code warn} (default) and {@code ignore} call the method all the same,
- * {@code reject} throws an {@link OutboxOrderException}.
+ * {@code reject} throws an {@link OutboxOrderException}, and {@code reject-late} does so only for an event that arrives
+ * after a later one.
  *
  * <p><b>Acknowledgment.</b> An {@code @Incoming} method either has a payload as its parameter and returns nothing; the
  * connector acknowledges when it has returned, which is after the commit. Or it has a {@code Message} and returns a

@@ -1,6 +1,9 @@
 package org.eeoutbox;
 
-/** The relay could not read or change the outbox tables. Pending events stay pending; the relay tries again by itself. */
+/**
+ * The outbox tables could not be read or changed. Pending events stay pending, and the relay retries its own work. A
+ * call of the application, such as {@link OutboxSchedule#cancel}, is not retried: repeat it in a new transaction.
+ */
 public class OutboxStoreException extends OutboxException {
 
     private static final long serialVersionUID = 1L;

@@ -69,7 +69,8 @@ public interface OutboxOperations {
 
     /**
      * Puts other content into an event that was given up or is tried again, which stays where it is; or into the first
-     * pending one of its aggregate, which leaves at once. Whether consumers understand the new content is not checked.
+     * pending one of its aggregate, which leaves at once. On a paused channel, any unpublished event can be repaired.
+     * Whether consumers understand the new content is not checked.
      *
      * @param id the event
      * @param repair what to replace
