@@ -79,7 +79,8 @@ public class ModuleExtension implements Extension {
             return Optional.of("No EJB jar hosts the outbox. The annotation processor of outbox-starter-ear adds the"
                     + " package org.eeoutbox.generated to the EJB jar whose persistence.xml has"
                     + " <mapping-file>META-INF/outbox-orm.xml</mapping-file>. Let that jar depend on the starter, and"
-                    + " rebuild it. On JDK 23 or later, compile with -proc:full; with annotationProcessorPaths, list the"
+                    + " rebuild it. On JDK 23 or later, compile with -proc:full and run mvn clean first,"
+                    + " since Maven does not recompile for that option; with annotationProcessorPaths, list the"
                     + " starter there too. If Maven does not build the jar, or the unit is in the EAR's lib, pass"
                     + " -Aoutbox.unit=<name of the unit>. The jar's beans.xml must not turn bean discovery off.");
         }
