@@ -2,10 +2,8 @@ package org.eeoutbox.examples.migrations;
 
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.jspecify.annotations.NullMarked;
 
 /** Runs the scripts in outbox-jpa's jar. A separate history table keeps their versions apart from the application's. */
-@NullMarked
 public final class OutboxFlyway {
 
     private OutboxFlyway() {}

@@ -1,0 +1,5 @@
+/** Samples to copy. They import nothing that a user's project lacks. */
+@NullMarked
+package org.eeoutbox.examples.migrations;
+
+import org.jspecify.annotations.NullMarked;
