@@ -198,12 +198,19 @@ final class LogSource implements AutoCloseable {
                 + ". Run the outbox's DDL, or correct 'outbox.table.schema' and 'outbox.table.prefix'.");
     }
 
+    /** The advised statements keep a publication's other tables and operations, but they do widen it. */
+    private static final String IF_SHARED = " Its other subscribers would then get more than before; if it has any,"
+            + " set 'outbox.cdc.publication' to a new name instead.";
+
     /** Whether the publication had to be made or widened. */
     private boolean publish(Table events) throws SQLException, LogTroubleException {
         String table = events.name();
         String sql = "SELECT p.pubinsert, t.tablename IS NOT NULL,"
                 + " EXISTS (SELECT 1 FROM pg_publication_rel r WHERE r.prpubid = p.oid AND r.prrelid = ?"
-                + " AND (r.prqual IS NOT NULL OR r.prattrs IS NOT NULL)) FROM pg_publication p"
+                + " AND (r.prqual IS NOT NULL OR r.prattrs IS NOT NULL)),"
+                + " concat_ws(', ', 'insert', CASE WHEN p.pubupdate THEN 'update' END,"
+                + " CASE WHEN p.pubdelete THEN 'delete' END, CASE WHEN p.pubtruncate THEN 'truncate' END)"
+                + " FROM pg_publication p"
                 + " LEFT JOIN pg_publication_tables t ON t.pubname = p.pubname AND"
                 + " quote_ident(t.schemaname) || '.' || quote_ident(t.tablename) = ? WHERE p.pubname = ?";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -220,13 +227,14 @@ final class LogSource implements AutoCloseable {
             if (!row.getBoolean(1)) {
                 throw new LogTroubleException(
                         "Publication '" + settings.publication() + "' excludes inserts. Run: ALTER PUBLICATION "
-                                + settings.publication() + " SET (publish = 'insert');");
+                                + settings.publication() + " SET (publish = '" + row.getString(4) + "');" + IF_SHARED);
             }
             if (row.getBoolean(3)) {
                 throw new LogTroubleException(
                         "Publication '" + settings.publication() + "' excludes rows or columns of "
-                                + table + ". Run: ALTER PUBLICATION " + settings.publication() + " SET TABLE " + table
-                                + ";");
+                                + table + ". Run: BEGIN; ALTER PUBLICATION " + settings.publication() + " DROP TABLE " + table
+                                + "; ALTER PUBLICATION " + settings.publication() + " ADD TABLE " + table + "; COMMIT;"
+                                + IF_SHARED);
             }
             if (!row.getBoolean(2)) {
                 return change(

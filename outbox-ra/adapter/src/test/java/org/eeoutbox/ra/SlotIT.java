@@ -1,5 +1,7 @@
 package org.eeoutbox.ra;
 
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -71,9 +73,10 @@ class SlotIT extends FollowedServer {
             value = {
                 "DROP PUBLICATION outbox|CREATE PUBLICATION outbox FOR TABLE public.outbox_event",
                 "ALTER PUBLICATION outbox DROP TABLE outbox_event|ALTER PUBLICATION outbox ADD TABLE public.outbox_event",
-                "ALTER PUBLICATION outbox SET (publish = 'delete')|ALTER PUBLICATION outbox SET (publish = 'insert')",
+                "ALTER PUBLICATION outbox SET (publish = 'delete')|ALTER PUBLICATION outbox SET (publish = 'insert, delete')",
                 "ALTER PUBLICATION outbox SET TABLE outbox_event (id)"
-                        + "|ALTER PUBLICATION outbox SET TABLE public.outbox_event"
+                        + "|BEGIN; ALTER PUBLICATION outbox DROP TABLE public.outbox_event;"
+                        + " ALTER PUBLICATION outbox ADD TABLE public.outbox_event; COMMIT"
             })
     void aPublicationThatTheRoleMayNotMendIsAskedForAndNoLogIsKeptMeanwhile(String harm, String cure) throws Exception {
         execute("DROP ROLE IF EXISTS outbox_log");
@@ -252,11 +255,29 @@ class SlotIT extends FollowedServer {
     }
 
     @Test
+    void theAdvisedStatementsKeepTheOtherTablesAndOperationsOfASharedPublication() throws Exception {
+        execute("CREATE TABLE IF NOT EXISTS customer (id integer PRIMARY KEY)");
+        execute("CREATE PUBLICATION outbox FOR TABLE customer, outbox_event (id) WITH (publish = 'update, truncate')");
+        follow(beans);
+
+        for (String problem : List.of("excludes inserts", "excludes rows or columns")) {
+            await().atMost(PATIENCE).until(() -> beans.state().message().contains(problem));
+            String advice = beans.state().message();
+            execute(advice.substring(advice.indexOf("Run: ") + "Run: ".length(), advice.indexOf(" Its other")));
+        }
+
+        await().atMost(PATIENCE).until(beans::isLive);
+        assertThat(isNull("SELECT 1 FROM pg_publication p JOIN pg_publication_tables t USING (pubname)"
+                        + " WHERE t.tablename = 'customer' AND p.pubupdate AND p.pubtruncate AND NOT p.pubdelete"))
+                .isFalse();
+    }
+
+    @Test
     void aPublicationThatLeavesThingsOutIsRefused() throws Exception {
         execute("CREATE PUBLICATION outbox FOR TABLE outbox_event WITH (publish = 'update')");
         follow(beans);
         awaitPhase(beans, LogState.Phase.BROKEN);
-        assertThat(beans.state().message()).contains("excludes inserts", "SET (publish = 'insert')");
+        assertThat(beans.state().message()).contains("excludes inserts", "SET (publish = 'insert, update')");
         execute("ALTER PUBLICATION outbox SET (publish = 'insert')");
         execute("ALTER PUBLICATION outbox SET TABLE outbox_event WHERE (shard = 1)");
         await().atMost(PATIENCE).until(() -> beans.state().message().contains("excludes rows or columns of"));
