@@ -15,6 +15,26 @@
       <distribution>repo</distribution>
     </license>
   </licenses>
+  <url>${release.url}</url>
+  <scm>
+    <url>${release.scm.url}</url>
+    <connection>${release.scm.connection}</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>${release.developer.name}</name>
+      <email>${release.developer.email}</email>
+    </developer>
+  </developers>
+
+  <properties>
+    <!-- Whoever releases supplies these; see "Releasing" in CONTRIBUTING.md. -->
+    <release.url/>
+    <release.scm.url/>
+    <release.scm.connection/>
+    <release.developer.name/>
+    <release.developer.email/>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -163,4 +183,98 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- What Maven Central requires: complete poms, licences and signatures. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.5.0</version>
+            <executions>
+              <execution>
+                <id>release</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <rules>
+                    <requireProperty>
+                      <property>release.url</property>
+                      <regex>.*\S.*</regex>
+                      <regexMessage>Maven Central requires -Drelease.url. See "Releasing" in CONTRIBUTING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.scm.url</property>
+                      <regex>.*\S.*</regex>
+                      <regexMessage>Maven Central requires -Drelease.scm.url. See "Releasing" in CONTRIBUTING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.scm.connection</property>
+                      <regex>.*\S.*</regex>
+                      <regexMessage>Maven Central requires -Drelease.scm.connection. See "Releasing" in CONTRIBUTING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.name</property>
+                      <regex>.*\S.*</regex>
+                      <regexMessage>Maven Central requires -Drelease.developer.name. See "Releasing" in CONTRIBUTING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.email</property>
+                      <regex>.*\S.*</regex>
+                      <regexMessage>Maven Central requires -Drelease.developer.email. See "Releasing" in CONTRIBUTING.md.</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Maven would publish the poms with the properties' names instead of their values. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <updatePomFile>true</updatePomFile>
+                  <pomElements>
+                    <url>expand</url>
+                    <scm>expand</scm>
+                    <developers>expand</developers>
+                    <name>keep</name>
+                    <description>keep</description>
+                    <dependencyManagement>keep</dependencyManagement>
+                  </pomElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,13 @@
 package org.eeoutbox.tests.quickstart;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deploys a clone of the last commit, and builds the quickstart against it outside the checkout. */
+/** Releases a clone of the last commit into a file repository, and builds the quickstart against it outside the checkout. */
 class PublishedArtifactsIT {
     private static final String VERSION = System.getProperty("outbox.tests.version");
     private static final String STARTER = "outbox-starter-local";
@@ -38,14 +46,84 @@ class PublishedArtifactsIT {
         Command.run(
                 directory,
                 List.of("git", "clone", GettingStarted.CHECKOUT.toUri().toString(), "clone"));
+        Files.createDirectory(
+                directory.resolve("keys"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        gpg("--passphrase", "", "--quick-generate-key", "Throwaway <release@example.org>", "ed25519", "sign", "1d");
         installed.run(
                 directory.resolve("clone"),
                 "deploy",
-                "-Pquick",
+                "-Pquick,release",
+                "-Dgpg.homedir=" + directory.resolve("keys"),
+                "-Drelease.url=https://example.org/outbox",
+                "-Drelease.scm.url=https://example.org/outbox/source",
+                "-Drelease.scm.connection=scm:git:https://example.org/outbox.git",
+                "-Drelease.developer.name=Example Team",
+                "-Drelease.developer.email=release@example.org",
                 "-DskipTests",
                 "-Dmaven.javadoc.skip=${maven.deploy.skip}",
                 "-Dmaven.source.skip=${maven.deploy.skip}",
                 "-DaltDeploymentRepository=files::" + deployed.toUri());
+    }
+
+    @AfterAll
+    static void stopTheKeyAgent() throws IOException {
+        Command.run(directory, List.of("gpgconf", "--homedir", directory.resolve("keys").toString(), "--kill", "all"));
+    }
+
+    private static String gpg(String... arguments) throws IOException {
+        List<String> words = new ArrayList<>(
+                List.of("gpg", "--batch", "--homedir", directory.resolve("keys").toString()));
+        words.addAll(List.of(arguments));
+        return Command.run(directory, words);
+    }
+
+    private static List<Path> deployed(String suffixes) throws IOException {
+        try (Stream<Path> files = Files.walk(deployed)) {
+            return files.filter(file -> file.toString().matches(".*\\.(" + suffixes + ")"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void everyFileIsSigned() throws IOException {
+        assertThat(deployed("pom|jar|rar"))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(gpg("--verify", file + ".asc", file.toString()))
+                        .contains("release@example.org"));
+    }
+
+    @Test
+    void everyArchiveHasTheLicence() throws IOException {
+        assertThat(deployed("jar|rar")).isNotEmpty().allSatisfy(file -> {
+            try (FileSystem archive = FileSystems.newFileSystem(file)) {
+                assertThat(archive.getPath("META-INF/LICENSE"))
+                        .hasSameBinaryContentAs(directory.resolve("clone/LICENSE"));
+            }
+        });
+    }
+
+    @Test
+    void everyPomHasWhatMavenCentralRequires() throws IOException {
+        assertThat(deployed("pom"))
+                .isNotEmpty()
+                .allSatisfy(pom -> assertThat(pom)
+                        .content()
+                        .contains(
+                                "<name>EE Outbox",
+                                "<description>",
+                                "<name>Apache-2.0</name>",
+                                "<url>https://example.org/outbox</url>",
+                                "<url>https://example.org/outbox/source</url>",
+                                "<connection>scm:git:https://example.org/outbox.git</connection>",
+                                "<name>Example Team</name>")
+                        .doesNotContain("${release."));
+    }
+
+    @Test
+    void aReleaseWithoutItsPropertiesNamesThem() {
+        assertThatThrownBy(() -> installed.run(directory.resolve("clone"), "validate", "-Prelease", "-N"))
+                .hasMessageContainingAll("-Drelease.url", "-Drelease.scm.connection", "-Drelease.developer.name");
     }
 
     @Test
