@@ -230,11 +230,11 @@ final class LogSource implements AutoCloseable {
                                 + settings.publication() + " SET (publish = '" + row.getString(4) + "');" + IF_SHARED);
             }
             if (row.getBoolean(3)) {
-                throw new LogTroubleException(
-                        "Publication '" + settings.publication() + "' excludes rows or columns of "
-                                + table + ". Run: BEGIN; ALTER PUBLICATION " + settings.publication() + " DROP TABLE " + table
-                                + "; ALTER PUBLICATION " + settings.publication() + " ADD TABLE " + table + "; COMMIT;"
-                                + IF_SHARED);
+                throw new LogTroubleException("Publication '" + settings.publication()
+                        + "' excludes rows or columns of "
+                        + table + ". Run: BEGIN; ALTER PUBLICATION " + settings.publication() + " DROP TABLE " + table
+                        + "; ALTER PUBLICATION " + settings.publication() + " ADD TABLE " + table + "; COMMIT;"
+                        + IF_SHARED);
             }
             if (!row.getBoolean(2)) {
                 return change(

@@ -1,28 +1,27 @@
 package org.eeoutbox.tests.quickstart;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.War;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -68,7 +67,9 @@ class PublishedArtifactsIT {
 
     @AfterAll
     static void stopTheKeyAgent() throws IOException {
-        Command.run(directory, List.of("gpgconf", "--homedir", directory.resolve("keys").toString(), "--kill", "all"));
+        Command.run(
+                directory,
+                List.of("gpgconf", "--homedir", directory.resolve("keys").toString(), "--kill", "all"));
     }
 
     private static String gpg(String... arguments) throws IOException {
