@@ -172,6 +172,12 @@ public abstract class RelayTimer {
             commits.reportTo(throttle);
         }
         RelayLog.STARTED.log(channels.channels(), settings.relay());
+        startListedStores(Optional.of(new StoreRelays(
+                relay,
+                each -> delivery.map(engine -> engine.publisher(brokers, each)).orElse(brokers),
+                each -> delivery.ifPresent(engine -> engine.forget(each)),
+                watch::over,
+                settings.throttle())));
     }
 
     /** Only an application with a Tenants bean can list any. */
