@@ -18,7 +18,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
@@ -26,7 +25,7 @@ import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
-import org.eeoutbox.jpa.wiring.StoreBeans;
+import org.eeoutbox.jpa.wiring.ParkingFactory;
 import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -69,8 +68,8 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static Parking parking(StoreSettings settings, Schema schema) {
-        return new JdbcParking(StoreBeans.relaySource(settings), schema, settings.shards());
+    static ParkingFactory parking() {
+        return JdbcParking::new;
     }
 
     @Produces

@@ -77,6 +77,11 @@ public final class Schema {
         this.names = names;
     }
 
+    /** The data source whose tables these are. */
+    public DataSource dataSource() {
+        return dataSource;
+    }
+
     /**
      * What the tables are called.
      *

@@ -19,6 +19,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
@@ -27,12 +28,6 @@ import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.Registration;
-import org.eeoutbox.jpa.retention.Retention;
-import org.eeoutbox.jpa.retention.RetentionPeriods;
-import org.eeoutbox.jpa.retention.RuleTable;
-import org.eeoutbox.jpa.schema.SequenceFloor;
-import org.eeoutbox.jpa.store.JdbcBacklog;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Backlog;
@@ -41,6 +36,7 @@ import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.PublishedArchive;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /** Exposes store, operations and retention as CDI beans, and checks the tables when the application starts. */
@@ -58,47 +54,57 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static Schema schema(StoreSettings config) {
-        return new Schema(
+    static JdbcStore.Shared shared(StoreSettings config, Instance<Application> application, ParkingFactory parking) {
+        return new JdbcStore.Shared(config, application::get, parking);
+    }
+
+    @Produces
+    @Singleton
+    static JdbcStore defaultStore(StoreSettings config, JdbcStore.Shared shared) {
+        Schema schema = new Schema(
                 dataSource("jta-data-source", config.dataSource()),
                 config.schema(),
                 config.tables(),
                 config.generation());
+        return new JdbcStore(Tenants.DEFAULT_STORE, schema, StoreBeans::ownRelaySource, shared);
     }
 
     @Produces
     @Singleton
-    static OutboxStore store(StoreSettings config, Schema schema) {
-        boolean history = !config.retention().published().isZero();
-        return new JdbcOutboxStore(
-                relaySource(config),
-                schema,
-                config.shards(),
-                (sql, channel) -> history || RuleTable.hasHistory(sql, channel));
+    static Schema schema(JdbcStore store) {
+        return store.schema();
     }
 
     @Produces
     @Singleton
-    static Backlog backlog(StoreSettings config, Schema schema) {
-        return new JdbcBacklog(relaySource(config), schema, config.shards());
+    static OutboxStore store(JdbcStore store) {
+        return store.outbox();
     }
 
     @Produces
     @Singleton
-    static OperationsDatabase operations(StoreSettings config, Schema schema) {
-        return new OperationsDatabase(relaySource(config), schema);
+    static Backlog backlog(JdbcStore store) {
+        return store.backlog();
     }
 
     @Produces
     @Singleton
-    static Registration registration(
-            StoreSettings config,
-            Schema schema,
-            HostModule host,
-            Instance<InboxCounts> inboxes,
-            Instance<RelayStatus> relay) {
+    static OperationsDatabase operations(JdbcStore store) {
+        return store.operations();
+    }
+
+    @Produces
+    @Singleton
+    static Parking parking(JdbcStore store) {
+        return store.parking();
+    }
+
+    @Produces
+    @Singleton
+    static Application application(
+            StoreSettings config, HostModule host, Instance<InboxCounts> inboxes, Instance<RelayStatus> relay) {
         Instance<PublishedArchive> archives = host.beans().select(PublishedArchive.class);
-        Application application = new Application(
+        return new Application(
                 ApplicationName.of(config, inboxes),
                 config.channels(),
                 config.retention(),
@@ -108,31 +114,31 @@ public class StoreBeans {
                         .sorted()
                         .collect(Collectors.joining(", ")),
                 !relay.isUnsatisfied());
-        return new Registration(application, Optional.of(dataSource("jta-data-source", config.dataSource())), schema);
     }
 
     @Produces
     @Singleton
-    static Housekeeping retention(StoreSettings config, Schema schema, Registration registration) {
-        return new Retention(relaySource(config), schema, registration, System::nanoTime);
+    static Registration registration(JdbcStore store) {
+        return store.registration();
+    }
+
+    @Produces
+    @Singleton
+    static Housekeeping retention(JdbcStore store) {
+        return store.housekeeping();
     }
 
     /** Asked for only where an external reader publishes. */
     @Produces
     @Singleton
-    static ExternalReader externalReader(StoreSettings config, Schema schema) {
+    static ExternalReader externalReader(StoreSettings config, JdbcStore store) {
         return new ReadEvents(
-                relaySource(config),
-                schema,
+                store.relaySource(),
+                store.schema(),
                 new ReadEvents.Tables(
                         config.channels(), config.shards(), config.retention().published()),
                 config.reader().orElseThrow(),
                 System::nanoTime);
-    }
-
-    /** The data source for local transactions. */
-    public static DataSource relaySource(StoreSettings config) {
-        return ownRelaySource().orElseGet(() -> dataSource("jta-data-source", config.dataSource()));
     }
 
     private static Optional<DataSource> ownRelaySource() {
@@ -169,8 +175,7 @@ public class StoreBeans {
     void start(
             @Observes TableCheck check,
             StoreSettings config,
-            Schema schema,
-            Registration registration,
+            JdbcStore store,
             Instance<ExternalReader> reader,
             HostModule host) {
         Instance<PublishedArchive> archives = host.beans().select(PublishedArchive.class);
@@ -179,17 +184,11 @@ public class StoreBeans {
                     + ", and 'outbox.retention' is PT0S, so it would never receive an event. Set a"
                     + " retention such as PT1H, or remove the bean.");
         }
+        // Only this thread is sure to see the application's JNDI names, also if the database is unavailable.
+        store.registration();
         try {
-            schema.requireShards(config.channels(), config.shards(), relaySource(config));
-            if (config.reader().isPresent()) {
-                reader.get().open();
-            }
-            ownRelaySource().ifPresent(schema::requireSame);
-            if (config.retention().counters().isPresent()) {
-                schema.requireVersion(SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
-            }
-            registration.renew();
-            schema.advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
+            store.check(() -> config.reader().ifPresent(settings -> reader.get().open()));
+            store.schema().advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
         } catch (OutboxStoreException e) {
             LOG.log(System.Logger.Level.WARNING, "OUTBOX-102 {0} The outbox will retry.", e.getMessage());
         }
