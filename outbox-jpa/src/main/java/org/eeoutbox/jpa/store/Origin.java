@@ -15,7 +15,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
  */
 record Origin(Dialect dialect, TableNames names, String address, Made made) {
 
-    private record Made(Instant at, String place) {}
+    record Made(Instant at, String place) {}
 
     /** That of the tables which a connection leads to; they have to be there. */
     static Origin of(Connection connection, Dialect dialect, TableNames names) throws SQLException {
@@ -27,7 +27,7 @@ record Origin(Dialect dialect, TableNames names, String address, Made made) {
         return data.getURL() + ' ' + data.getUserName() + ' ' + connection.getCatalog() + ' ' + connection.getSchema();
     }
 
-    private static Made made(Connection connection, Dialect dialect, TableNames names) throws SQLException {
+    static Made made(Connection connection, Dialect dialect, TableNames names) throws SQLException {
         String sql = "SELECT applied_at, " + dialect.place(names) + " FROM outbox_schema WHERE version = 1";
         return Sql.verbatim(connection)
                 .first(row -> new Made(dialect.instant(row, 1), row.getString(2)), dialect.text(names, sql))

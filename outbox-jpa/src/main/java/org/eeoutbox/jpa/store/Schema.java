@@ -47,6 +47,8 @@ public final class Schema {
     private volatile Dialect dialect;
     private volatile Origin origin;
     private volatile Tenancy tenancy;
+    private volatile CaptureTarget target;
+    private volatile boolean ignoresOtherSchemas;
 
     /** What the tables are compared with, as soon as the database answers. */
     private Set<String> channels = Set.of();
@@ -115,6 +117,21 @@ public final class Schema {
         return found == null ? check() : found;
     }
 
+    /** The dialect if the tables have been found fit. Never waits. */
+    public Optional<Dialect> knownDialect() {
+        return Optional.ofNullable(dialect);
+    }
+
+    /** Whether both have been checked, and have turned out to be the same tables. Never waits. */
+    public boolean isKnownToBe(Schema other) {
+        return target != null && other.target != null && target.isSameAs(other.target);
+    }
+
+    /** From the next check on, capture stays with these tables whatever other schemas hold: those are other stores. */
+    public void ignoreOtherSchemas() {
+        ignoresOtherSchemas = true;
+    }
+
     /** Once: what another thread has just made may be part of its transaction, and not be seen here yet. */
     private synchronized Dialect check() {
         return dialect == null ? look() : dialect;
@@ -136,8 +153,9 @@ public final class Schema {
                         ? new OutboxStoreException(problem.get())
                         : new OutboxConfigurationException(problem.get());
             }
-            tenancy = Tenancy.of(connection, candidate, names, channels);
+            tenancy = Tenancy.of(connection, candidate, names, ignoresOtherSchemas ? Set.of() : channels);
             origin = Origin.of(connection, candidate, names);
+            target = new CaptureTarget(connection, candidate, tenancy.captureNames());
             compareShards(connection);
             dialect = candidate;
             return candidate;
@@ -164,7 +182,13 @@ public final class Schema {
         return tenancy.capture();
     }
 
-    /** The same for the inbox. */
+    /** The tables in which capture's rows are expected. */
+    public CaptureTarget captureTarget() {
+        dialect();
+        return target;
+    }
+
+    /** The same as {@link #context()} for the inbox. */
     public SqlContext inboxContext() {
         dialect();
         return tenancy.inbox();

@@ -132,6 +132,20 @@ public class JdbcStore implements OperatedStore {
         registration().renew();
     }
 
+    /** Whether capture and the inbox can use the schema without taking a connection of their own. */
+    boolean isPrepared() {
+        return schema.knownDialect().isPresent();
+    }
+
+    void prepare() {
+        schema.dialect();
+    }
+
+    /** Whether both stores are known to have the same tables. Does not reach a database. */
+    public final boolean hasTablesOf(JdbcStore other) {
+        return equals(other) || schema.isKnownToBe(other.schema);
+    }
+
     @Override
     public boolean isAvailable() {
         return schema.isAvailable();

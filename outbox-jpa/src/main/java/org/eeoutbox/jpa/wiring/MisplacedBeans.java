@@ -16,6 +16,7 @@ import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.PublishedArchive;
+import org.eeoutbox.spi.Tenants;
 import org.eeoutbox.spi.Upcaster;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,6 +31,7 @@ final class MisplacedBeans {
             PayloadProtector.class,
             PayloadSerializer.class,
             PublishedArchive.class,
+            Tenants.class,
             Upcaster.class);
 
     private static final Pattern WILDFLY_EJB_JAR = Pattern.compile("deployment\\..+\\.ear\\..+\\.jar");

@@ -176,6 +176,7 @@ public class StoreBeans {
             @Observes TableCheck check,
             StoreSettings config,
             JdbcStore store,
+            JdbcStores stores,
             Instance<ExternalReader> reader,
             HostModule host) {
         Instance<PublishedArchive> archives = host.beans().select(PublishedArchive.class);
@@ -186,6 +187,7 @@ public class StoreBeans {
         }
         // Only this thread is sure to see the application's JNDI names, also if the database is unavailable.
         store.registration();
+        stores.start();
         try {
             store.check(() -> config.reader().ifPresent(settings -> reader.get().open()));
             store.schema().advice().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-103 {0}", advice));
