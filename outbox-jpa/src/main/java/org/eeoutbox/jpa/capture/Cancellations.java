@@ -6,14 +6,18 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.List;
 import org.eeoutbox.Cancellation;
+import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.CurrentStore;
+import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +38,10 @@ public class Cancellations implements OutboxSchedule {
     private CaptureConfig config;
 
     @Inject
-    private Schema schema;
+    private CurrentStore stores;
+
+    @Inject
+    private RouteGuard guard;
 
     private TransactionSynchronizationRegistry registry;
     private EntityManager em;
@@ -79,16 +86,29 @@ public class Cancellations implements OutboxSchedule {
             throw new OutboxMessageException("Cannot cancel the event " + type + ": the outbox has no channel '"
                     + channel + "'. The channels are " + config.channels() + ".");
         }
-        int stored = delete(new AggregateKey(channel, like.aggregateType(), like.aggregateId()), type);
+        Scope scope = stores.get(() -> "The event " + type + " was cancelled");
+        String id = scope.tenant()
+                .map(tenant -> TenantNames.qualify(tenant, like))
+                .orElse(like)
+                .aggregateId();
+        int stored = delete(scope, new AggregateKey(channel, like.aggregateType(), id), type);
         int unwritten = registry.getResource(TransactionCapture.class) instanceof TransactionCapture fired
-                ? fired.cancel(new Aggregate(channel, like.aggregateType(), like.aggregateId()), type)
+                ? fired.cancel(new Aggregate(channel, like.aggregateType(), id), type)
                 : 0;
         return new Cancellation(stored + unwritten);
     }
 
-    private int delete(AggregateKey aggregate, String type) {
+    private int delete(Scope scope, AggregateKey aggregate, String type) {
         try {
-            return new ScheduledRows(TransactionSql.early(em), schema).delete(aggregate, type);
+            TransactionSql sql = TransactionSql.early(em);
+            if (scope.tenant().isPresent()) {
+                // In another tenant's database there would be nothing to cancel, and the event would stay.
+                guard.check(em, sql, scope, List.of(aggregate.channel()));
+            }
+            return new ScheduledRows(sql, scope.store().schema()).delete(aggregate, type);
+        } catch (OutboxCaptureException e) {
+            registry.setRollbackOnly();
+            throw e;
         } catch (RuntimeException e) {
             // Some events may be deleted, and after a deadlock the database has undone the transaction's earlier work.
             registry.setRollbackOnly();

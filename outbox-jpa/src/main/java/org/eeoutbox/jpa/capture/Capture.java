@@ -8,10 +8,15 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.metamodel.Metamodel;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
@@ -19,13 +24,17 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.payload.SizeLimit;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.CurrentStore;
+import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.JdbcStore;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.spi.Tenants;
 
 /**
  * Takes fired events and appended messages into the caller's transaction. Everything that can be wrong with one event
@@ -52,7 +61,10 @@ public class Capture implements Outbox {
     private CaptureConfig config;
 
     @Inject
-    private Schema schema;
+    private CurrentStore stores;
+
+    @Inject
+    private RouteGuard guard;
 
     @Inject
     private EntityCapture entities;
@@ -91,8 +103,10 @@ public class Capture implements Outbox {
      * @throws OutboxConfigurationException if it belongs to another one
      */
     void checkUnit(PersistenceUnit unit) {
+        // Not in the try: this may ask Hibernate's tenant resolver, which may throw anything without a tenant.
+        Metamodel metamodel = em.getMetamodel();
         try {
-            em.getMetamodel().entity(EventRow.class);
+            metamodel.entity(EventRow.class);
         } catch (IllegalArgumentException e) {
             throw new OutboxConfigurationException(
                     "The EntityManager of the outbox does not belong to the persistence unit '" + unit.name()
@@ -158,7 +172,10 @@ public class Capture implements Outbox {
     }
 
     private UUID add(OutboxMessage given) {
-        OutboxMessage message = headerProviders.addTo(given);
+        Scope scope = stores.get(() -> "The event " + given.type() + " was fired");
+        OutboxMessage plain = headerProviders.addTo(given);
+        OutboxMessage message =
+                scope.tenant().map(tenant -> TenantNames.qualify(tenant, plain)).orElse(plain);
         SizeLimit.check(message, config.maxPayloadBytes());
         String channel = message.channel().orElse(config.defaultChannel());
         if (!config.channels().contains(channel)) {
@@ -167,21 +184,22 @@ public class Capture implements Outbox {
                     + MessagingKeys.channel(channel) + "*; the channels are " + config.channels() + ".");
         }
         PendingEvent event = PendingEvent.of(message, channel, config.shards(), trace);
-        current().add(event);
+        current(scope).add(event);
         fired.add(channel, message);
         return event.id();
     }
 
-    private TransactionCapture current() {
+    private TransactionCapture current(Scope scope) {
         TransactionCapture current = (TransactionCapture) registry.getResource(KEY);
         if (current == null) {
-            TransactionCapture begun = new TransactionCapture(em, this::writer, registry);
+            TransactionCapture begun = new TransactionCapture(em, (sql, events) -> writer(sql, scope, events), registry);
             try {
                 // Payara finds the persistence unit by who calls, which it no longer knows when a start-up singleton's
                 // transaction completes.
                 em.isJoinedToTransaction();
                 registry.putResource(KEY, begun);
-                begun.register(() -> captured.fire(begun), () -> announce(begun));
+                registry.putResource(Scope.class, scope);
+                begun.register(() -> captured.fire(begun), () -> announce(begun, scope.store()));
             } catch (IllegalStateException e) {
                 throw new OutboxTransactionRequiredException(
                         "An event was fired in a transaction that is no longer active: " + e.getMessage()
@@ -189,21 +207,39 @@ public class Capture implements Outbox {
                         e);
             }
             current = begun;
+        } else if (scope.tenant().isPresent() && registry.getResource(Scope.class) instanceof Scope first) {
+            requireOneStore(first, scope);
         }
         return current;
     }
 
+    /** A transaction's EntityManager has one connection. */
+    private static void requireOneStore(Scope first, Scope next) {
+        if (!first.store().hasTablesOf(next.store())) {
+            throw new OutboxCaptureException("The tenant '" + next.tenant().orElseThrow() + "' of the store '"
+                    + next.store().name() + "' fired an event in a transaction that has events for the store '"
+                    + first.store().name() + "'. Use a transaction for each store.");
+        }
+    }
+
     /** The transaction has committed whatever happens here, and the relay's next poll finds its events. */
-    private void announce(CapturedEvents events) {
+    private void announce(CapturedEvents events, JdbcStore store) {
         try {
-            committed.fire(new CommittedEvents(events));
+            committed.fire(new CommittedEvents(events, store.name()));
         } catch (RuntimeException e) {
             Log.named("org.eeoutbox.capture").log(System.Logger.Level.DEBUG, "Could not wake the relay.", e);
         }
     }
 
-    private EventWriter writer(TransactionSql sql) {
-        return new EventWriter(sql, schema, entities);
+    /** The entity's mapping is adapted to the default store, whose schema name and availability a listed one need not share. */
+    private EventWriter writer(TransactionSql sql, Scope scope, List<PendingEvent> events) {
+        Set<String> channels = new HashSet<>();
+        events.forEach(event -> channels.add(event.shard().channel()));
+        guard.check(em, sql, scope, channels);
+        JdbcStore store = scope.store();
+        return store.name().equals(Tenants.DEFAULT_STORE)
+                ? new EventWriter(sql, store.schema(), entities)
+                : new EventWriter(sql, store.schema());
     }
 
     void prepareEntity() {

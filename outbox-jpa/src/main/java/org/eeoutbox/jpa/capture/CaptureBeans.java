@@ -25,6 +25,7 @@ import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.JdbcStores;
 import org.eeoutbox.jpa.wiring.ParkingFactory;
 import org.eeoutbox.jpa.wiring.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
@@ -76,6 +77,13 @@ public class CaptureBeans {
     @Singleton
     static EntityCapture entityCapture(CaptureConfig config, Schema schema) {
         return new EntityCapture(config.mode(), schema);
+    }
+
+    @Produces
+    @Singleton
+    static RouteGuard routeGuard(JdbcStores stores) {
+        RelayMode mode = RelayMode.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)));
+        return new RouteGuard(mode == RelayMode.POLLING, stores::hasEverListed);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
@@ -41,14 +42,18 @@ final class EventWriter {
     private final CallerSql verbatim;
     private final CallerSql sql;
     private final Dialect dialect;
-    private final EntityCapture entities;
+    private final Optional<EntityCapture> entities;
 
     /** A writer that uses statements only. */
     EventWriter(TransactionSql sql, Schema schema) {
-        this(sql, schema, new EntityCapture(EntityCapture.Mode.SQL, schema));
+        this(sql, schema, Optional.empty());
     }
 
     EventWriter(TransactionSql sql, Schema schema, EntityCapture entities) {
+        this(sql, schema, Optional.of(entities));
+    }
+
+    private EventWriter(TransactionSql sql, Schema schema, Optional<EntityCapture> entities) {
         this.verbatim = sql;
         this.sql = schema.captureContext().through(sql);
         this.dialect = schema.dialect();
@@ -57,7 +62,8 @@ final class EventWriter {
 
     /** Writes entities where they fit, and statements otherwise. Flushes, so it must precede the provider's own flush. */
     void persist(EntityManager em, List<PendingEvent> events) {
-        if (entities.accepts(em, verbatim, events)) {
+        EntityCapture entities = this.entities.orElse(null);
+        if (entities != null && entities.accepts(em, verbatim, events)) {
             boolean inOneStatement = isOneOrdered(events) && entities.drawsSequence(em);
             explainConflict(() -> entities.persist(
                     em, events, inOneStatement ? event -> CaptureDialect.DRAW : drawSequences(events)::get));

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxTransactionRequiredException;
@@ -36,7 +36,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
 
     private final List<PendingEvent> events = new ArrayList<>();
     private final EntityManager em;
-    private final Function<TransactionSql, EventWriter> writer;
+    private final BiFunction<TransactionSql, List<PendingEvent>, EventWriter> writer;
     private final TransactionSynchronizationRegistry registry;
     private Runnable afterCommit = () -> {};
     private int written;
@@ -47,7 +47,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
 
     TransactionCapture(
             EntityManager em,
-            Function<TransactionSql, EventWriter> writer,
+            BiFunction<TransactionSql, List<PendingEvent>, EventWriter> writer,
             TransactionSynchronizationRegistry registry) {
         this.em = em;
         this.writer = writer;
@@ -114,7 +114,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         int rounds = 0;
         do {
             rounds = flushUntilNothingNewIsFired(rounds);
-            write(pending -> writer.apply(TransactionSql.early(em)).persist(em, pending));
+            write(pending -> writer.apply(TransactionSql.early(em), pending).persist(em, pending));
         } while (written < events.size());
     }
 
@@ -161,7 +161,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         if (written == events.size() || registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK) {
             return;
         }
-        write(pending -> writer.apply(TransactionSql.late(em)).write(pending));
+        write(pending -> writer.apply(TransactionSql.late(em), pending).write(pending));
     }
 
     @Override

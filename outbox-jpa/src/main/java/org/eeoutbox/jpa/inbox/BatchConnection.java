@@ -1,11 +1,11 @@
 package org.eeoutbox.jpa.inbox;
 
 import jakarta.persistence.EntityManager;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.capture.ProviderConnection;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +27,9 @@ final class BatchConnection {
     /** Call it in the transaction, after its first statement. */
     void find(EntityManager em) {
         try {
-            keep(
-                    TransactionSql.early(em) instanceof TransactionSql.ByConnection sql
-                            ? behind(sql.connection())
-                            : ofHibernate(em));
-        } catch (ReflectiveOperationException | SQLException e) {
+            ProviderConnection.use(em, TransactionSql.early(em), BatchConnection::behind)
+                    .ifPresent(this::keep);
+        } catch (SQLException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot get the connection of a batch.", e);
         }
     }
@@ -43,17 +41,6 @@ final class BatchConnection {
 
     private synchronized void keep(Connection found) {
         connection = found;
-    }
-
-    private static Connection ofHibernate(EntityManager em) throws ReflectiveOperationException {
-        Object session = em.getDelegate();
-        ClassLoader loader = session.getClass().getClassLoader();
-        Class<?> work = Class.forName("org.hibernate.jdbc.ReturningWork", false, loader);
-        Object finder = Proxy.newProxyInstance(
-                loader, new Class<?>[] {work}, (self, method, arguments) -> behind((Connection) arguments[0]));
-        return (Connection) Class.forName("org.hibernate.SharedSessionContract", false, loader)
-                .getMethod("doReturningWork", work)
-                .invoke(session, finder);
     }
 
     /** Returns whether it has succeeded. It is a statement, because pools refuse {@link Connection#rollback} within JTA. */

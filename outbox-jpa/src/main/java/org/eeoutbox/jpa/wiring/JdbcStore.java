@@ -141,6 +141,9 @@ public class JdbcStore implements OperatedStore {
         schema.dialect();
     }
 
+    /** A tenant's connection has led to other tables, which may be because the store's data source was replaced. */
+    public void suspectMove() {}
+
     /** Whether both stores are known to have the same tables. Does not reach a database. */
     public final boolean hasTablesOf(JdbcStore other) {
         return equals(other) || schema.isKnownToBe(other.schema);

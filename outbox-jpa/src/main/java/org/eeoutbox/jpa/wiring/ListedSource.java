@@ -35,6 +35,11 @@ final class ListedSource implements DataSource {
         return moved;
     }
 
+    /** Whether the newest data source is known to lead where the first did. */
+    boolean isAtFirstUrl() {
+        return !moved && current.equals(compared);
+    }
+
     @Override
     public Connection getConnection() throws SQLException {
         DataSource source = current;

@@ -78,6 +78,13 @@ final class ListedStore extends JdbcStore {
         check();
     }
 
+    @Override
+    public void suspectMove() {
+        if (!source.isAtFirstUrl()) {
+            checked = false;
+        }
+    }
+
     /** If the tables are the default store's, that one counts their events, and this one is like a second node. */
     @Override
     public Backlog backlog() {

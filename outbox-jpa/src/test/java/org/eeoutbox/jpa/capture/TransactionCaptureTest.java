@@ -22,7 +22,7 @@ class TransactionCaptureTest {
         });
         List<String> calls = new ArrayList<>();
         TransactionCapture capture =
-                new TransactionCapture(em, sql -> null, proxy(TransactionSynchronizationRegistry.class, calls::add));
+                new TransactionCapture(em, (sql, events) -> null, proxy(TransactionSynchronizationRegistry.class, calls::add));
         capture.register(() -> {}, () -> {});
         capture.early();
         assertThat(calls).contains("setRollbackOnly");
