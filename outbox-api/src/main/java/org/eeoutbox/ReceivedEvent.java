@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Utf8;
 
 /**
@@ -112,7 +113,8 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
      * Reads the attributes of a CloudEvent 1.0 as the outbox sends it: {@code id}, {@code source} and {@code channel}
      * (which counts together with it), {@code subject} (the aggregate's id), {@code aggregatetype}, {@code sequence} and
      * {@code previoussequence}. Without a subject, or with a
-     * sequence that is no number or a text that the inbox cannot keep, the event counts as one without an order.
+     * sequence that is no number or a text that the inbox cannot keep, the event counts as one without an order. The
+     * position of a {@linkplain org.eeoutbox.spi.Tenants tenant's} event has the tenant in front of the subject.
      *
      * <p>CloudEvents' ids are unique together with their source only. So an id that is no UUID has the source in front
      * here, and a UUID has it as its {@link #idScope}. The outbox's own events have no scope, so that they are still
@@ -156,7 +158,7 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
 
     private static Optional<Position> position(UnaryOperator<String> attributes) {
         OptionalLong sequence = number(attributes.apply("sequence"));
-        String subject = attributes.apply("subject");
+        String subject = aggregateId(attributes);
         String channel = attributes.apply("channel");
         String source = orEmpty(attributes.apply("source")) + (channel == null ? "" : '#' + channel);
         String type = orEmpty(attributes.apply("aggregatetype"));
@@ -170,6 +172,17 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
         }
         OptionalLong previous = number(attributes.apply("previoussequence"));
         return Optional.of(new Position(source, type, subject, sequence.getAsLong(), previous));
+    }
+
+    /** A tenant-aware outbox stores and counts the qualified id, and ends its source with the tenant. */
+    private static String aggregateId(UnaryOperator<String> attributes) {
+        String subject = attributes.apply("subject");
+        String tenant = attributes.apply(TenantNames.ATTRIBUTE);
+        return subject != null
+                        && tenant != null
+                        && orEmpty(attributes.apply("source")).endsWith(TenantNames.source("", tenant))
+                ? TenantNames.qualify(tenant, subject)
+                : subject;
     }
 
     private static String orEmpty(String text) {

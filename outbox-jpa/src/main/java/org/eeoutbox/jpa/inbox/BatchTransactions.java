@@ -16,6 +16,7 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.inbox.InboxKeys.Member;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +37,7 @@ public class BatchTransactions {
     private TransactionalInbox inbox;
 
     @Inject
-    private Schema schema;
+    private CurrentStore stores;
 
     @Inject
     private InboxSettings settings;
@@ -111,18 +112,23 @@ public class BatchTransactions {
         @Override
         public boolean receive(String consumer, List<Entry> events, Duration patience) {
             OrderPolicy policy = settings.order(consumer);
+            Recipient current = Recipient.current(stores, consumer);
             List<Member> members = new ArrayList<>();
             for (Entry entry : events) {
                 ReceivedEvent event = Headers.read(entry.event()).orElse(null);
                 if (event != null) {
+                    Recipient recipient = current.of(entry.event());
                     members.add(new Member(
-                            event, event.position().filter(each -> policy != OrderPolicy.IGNORE), entry.taken()));
+                            event,
+                            recipient.position(event).filter(each -> policy != OrderPolicy.IGNORE),
+                            entry.taken(),
+                            recipient.tenant()));
                 } else if (entry.taken()) {
                     return refuse();
                 }
             }
             List<Arrival> arrivals =
-                    InboxKeys.receiveAll(table(consumer, patience), members).orElse(null);
+                    InboxKeys.receiveAll(table(current.schema(), consumer, patience), members).orElse(null);
             if (arrivals == null) {
                 return refuse();
             }
@@ -140,7 +146,7 @@ public class BatchTransactions {
             return true;
         }
 
-        private InboxTable table(String consumer, Duration patience) {
+        private InboxTable table(Schema schema, String consumer, Duration patience) {
             int seconds = schema.dialect().hasStatementTimeouts() ? (int) Math.max(1, patience.toSeconds()) : 0;
             return new InboxTable(TransactionSql.early(em, seconds), schema, consumer);
         }

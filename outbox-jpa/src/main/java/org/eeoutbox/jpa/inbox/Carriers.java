@@ -57,6 +57,26 @@ final class Carriers {
                 .or(() -> first(values.stream()));
     }
 
+    /** The attributes and headers, from the carriers that {@link #event} reads. A {@link ReceivedEvent} has none. */
+    Optional<EventMetadata> metadata() {
+        List<?> all = values.stream()
+                .filter(value -> !(value instanceof ReceivedEvent) && Headers.areIn(value.getClass()))
+                .sorted(Comparator.comparingInt(Carriers::rank))
+                .toList();
+        List<?> authoritative = all.stream()
+                .filter(value -> Headers.isAuthoritative(value.getClass()))
+                .toList();
+        List<Envelope> candidates = Stream.of(authoritative, all)
+                .filter(carriers -> !carriers.isEmpty())
+                .map(carriers -> TransportMetadata.envelope(carriers, structured(), null))
+                .toList();
+        return candidates.stream()
+                .filter(event -> event.metadata().attribute("id").isPresent())
+                .findFirst()
+                .or(() -> candidates.stream().findFirst())
+                .map(Envelope::metadata);
+    }
+
     /** The event for a typed consumer, whose payload never counts as headers. */
     Envelope envelope(@Nullable Object payload) {
         List<?> carriers = values.stream()

@@ -8,6 +8,7 @@ import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +20,7 @@ import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.OutboxExtension;
+import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.spi.InboxCounts.Kind;
 
 /**
@@ -32,6 +34,12 @@ public class IdempotentInterceptor {
 
     @Inject
     private Inbox inbox;
+
+    @Inject
+    private TransactionalInbox tenantsInbox;
+
+    @Inject
+    private EventTenants tenants;
 
     @Inject
     private OwnTransaction ownTransaction;
@@ -61,12 +69,42 @@ public class IdempotentInterceptor {
         Object[] arguments = call.getParameters();
         Object[] result = {call.getMethod().getReturnType() == Optional.class ? Optional.empty() : null};
         try {
-            inbox.process(prepare(call, method, reason -> {}), method.consumer(), () -> result[0] = call.proceed());
+            Optional<Origin> origin = origin(call, method);
+            process(origin, prepare(call, method, reason -> {}), method, () -> result[0] = call.proceed());
         } finally {
             // A retry starts from what the connector passed.
             call.setParameters(arguments);
         }
         return result[0];
+    }
+
+    /** Empty without a {@code Tenants} bean. */
+    private Optional<Origin> origin(InvocationContext call, IdempotentMethod method) {
+        try {
+            return tenants.exist() ? Optional.of(tenants.of(call)) : Optional.empty();
+        } catch (RuntimeException e) {
+            deliveries.add(method.consumer(), Kind.FAILED);
+            throw e;
+        }
+    }
+
+    /** {@link TenantInterceptor} has entered the tenant, unless a transaction was open or the thread has changed since. */
+    private Object process(
+            Optional<Origin> origin, ReceivedEvent event, IdempotentMethod method, Inbox.Work<Exception> work)
+            throws Exception {
+        if (origin.isEmpty()) {
+            return inbox.process(event, method.consumer(), work);
+        }
+        boolean mustEnter;
+        try {
+            mustEnter = tenants.mustEnter(origin.get(), method.method());
+        } catch (RuntimeException e) {
+            deliveries.add(method.consumer(), Kind.FAILED);
+            throw e;
+        }
+        Callable<Object> step =
+                () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), work);
+        return mustEnter ? tenants.enter(origin.get(), step) : step.call();
     }
 
     /** The dispatcher acks after the outermost interceptor has returned, so any transaction will do. */
@@ -77,7 +115,13 @@ public class IdempotentInterceptor {
                 inBatch(call, outcome, outcome.shared().get());
             } else {
                 String consumer = IdempotentMethod.consumerOf(delivery.method());
-                inbox.process(identify(delivery, consumer), consumer, () -> outcome.requireCommittable(call.proceed()));
+                ReceivedEvent event = identify(delivery, consumer);
+                Inbox.Work<Exception> work = () -> outcome.requireCommittable(call.proceed());
+                if (tenants.exist()) {
+                    tenantsInbox.process(event, Optional.of(delivery.metadata()), consumer, work);
+                } else {
+                    inbox.process(event, consumer, work);
+                }
             }
             outcome.leaveInbox(null);
         } catch (Exception | Error e) {
@@ -130,10 +174,11 @@ public class IdempotentInterceptor {
         IncomingMessage message = IncomingMessage.of(method.carrier(arguments));
         try {
             CallOutcome outcome = new CallOutcome(call.getMethod());
+            Optional<Origin> origin = origin(call, method);
             ReceivedEvent event = prepare(call, method, outcome::fail);
             // Of a bean's own transaction, which ends after this, nobody would know in time whether it commits.
             ownTransaction.apart(
-                    () -> inbox.process(event, method.consumer(), () -> outcome.requireCommittable(call.proceed())));
+                    () -> process(origin, event, method, () -> outcome.requireCommittable(call.proceed())));
         } catch (Throwable e) {
             // An error too: a message that hears nothing stays with the connector for ever.
             return message.reject(e);

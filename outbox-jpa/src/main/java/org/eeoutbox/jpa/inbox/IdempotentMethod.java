@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.eeoutbox.EventId;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxConfigurationException;
@@ -183,6 +184,20 @@ final class IdempotentMethod {
 
     boolean takesMessage() {
         return is(method.getParameterTypes()[carrier], MESSAGE);
+    }
+
+    /** Whether the caller says what the event's id is, where otherwise its headers do. */
+    boolean takesId() {
+        Parameter parameter = method.getParameters()[carrier];
+        return parameter.isAnnotationPresent(EventId.class) || parameter.getType() == ReceivedEvent.class;
+    }
+
+    /** The attributes and headers of a call's event; empty if no argument has any. */
+    Optional<EventMetadata> metadata(Object[] arguments, ClassLoader application) {
+        Carriers carriers = takesMessage()
+                ? IncomingMessage.of(carrier(arguments)).carriers(application)
+                : new Carriers(Arrays.stream(withHeaders).mapToObj(i -> arguments[i]));
+        return carriers.metadata();
     }
 
     /** What carries the event in a call. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.eeoutbox.EventMetadata;
@@ -17,7 +18,7 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
@@ -32,7 +33,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     private final ThreadTransaction transaction;
     private final BatchTransactions batches;
     private final FiredTypes fired;
-    private final Schema schema;
+    private final CurrentStore stores;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
 
@@ -43,10 +44,10 @@ public class InboxConsumerSupport implements ConsumerSupport {
             ThreadTransaction transaction,
             BatchTransactions batches,
             FiredTypes fired,
-            Schema schema) {
+            CurrentStore stores) {
         this.batches = batches;
         this.fired = fired;
-        this.schema = schema;
+        this.stores = stores;
         this.transaction = transaction;
         this.inbox = inbox;
         this.deliveries = deliveries;
@@ -64,7 +65,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public void skip(EventMetadata event, String consumer) {
-        Headers.read(event).ifPresent(received -> inbox.skip(received, consumer));
+        Headers.read(event).ifPresent(received -> inbox.skip(received, event, consumer));
     }
 
     @Override
@@ -89,11 +90,14 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     private void note(EventMetadata event, String consumer, BiConsumer<InboxTable, ReceivedEvent.Position> what) {
+        Optional<ReceivedEvent> identified;
         try {
-            Headers.read(event).ifPresent(received -> inbox.note(received, consumer, what));
+            identified = Headers.read(event);
         } catch (OutboxMessageException invalidId) {
             // The inbox can never process such an event.
+            return;
         }
+        identified.ifPresent(received -> inbox.note(received, event, consumer, what));
     }
 
     @Override
@@ -123,6 +127,6 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public boolean isDatabaseAvailable() {
-        return schema.isAvailable();
+        return stores.isAvailable();
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,6 +20,9 @@ import org.jspecify.annotations.NullMarked;
  * <p>A UUID that is unique only within its source gets a key that includes the source. Its bare key is stored too,
  * because older releases use only that one: it keeps old and new nodes from both processing the event. A marker says
  * that the keys per source decide. A bare key without the marker has an unknown source, and matches every source.
+ *
+ * <p>A tenant's key is added in the same way. So tenants that share the table do not deduplicate each other's events,
+ * while an event that was processed before there were tenants stays a duplicate.
  *
  * <p>The marker is a row of {@code outbox_inbox_sequence}, since the application's role may not read
  * {@code outbox_inbox}. Retention keeps such a row at least as long as the key.
@@ -29,14 +33,29 @@ final class InboxKeys {
     private static final long MARKED = 1;
 
     /** An event of a batch. It has a position if its order is checked, and its id is stored only if it is taken. */
-    record Member(ReceivedEvent event, Optional<Position> position, boolean taken) {}
+    record Member(ReceivedEvent event, Optional<Position> position, boolean taken, Optional<String> tenant) {
+
+        Member(ReceivedEvent event, Optional<Position> position, boolean taken) {
+            this(event, position, taken, Optional.empty());
+        }
+    }
 
     private InboxKeys() {}
 
     /** Records a delivery, and checks its order if a position is given. */
     static Arrival receive(InboxTable table, ReceivedEvent event, Optional<Position> position) {
-        ReceivedEvent key =
-                event.idScope().isPresent() && isKeyedBySource(table, event) ? ReceivedEvent.of(scoped(event)) : event;
+        return receive(table, event, position, Optional.empty());
+    }
+
+    /** The same among the events of a tenant, if one is given. */
+    static Arrival receive(
+            InboxTable table, ReceivedEvent event, Optional<Position> position, Optional<String> tenant) {
+        ReceivedEvent key = event.idScope().isPresent() && isMarked(table, event, marker(event))
+                ? ReceivedEvent.of(scoped(event))
+                : event;
+        if (tenant.isPresent() && isMarked(table, key, tenantMarker(key.id()))) {
+            key = ReceivedEvent.of(ofTenant(key.id(), tenant.get()));
+        }
         return position.isPresent() ? table.receive(key, position.get()) : table.receive(key);
     }
 
@@ -50,10 +69,16 @@ final class InboxKeys {
         events.forEach(each -> each.position().ifPresent(positions::add));
         for (Member each : events) {
             if (each.taken()) {
-                ids.add(each.event().id());
+                String key = each.event().id();
+                ids.add(key);
                 if (each.event().idScope().isPresent()) {
-                    ids.add(scoped(each.event()));
+                    key = scoped(each.event());
+                    ids.add(key);
                     positions.add(marker(each.event()));
+                }
+                if (each.tenant().isPresent()) {
+                    ids.add(ofTenant(key, each.tenant().get()));
+                    positions.add(tenantMarker(key));
                 }
             }
         }
@@ -82,9 +107,17 @@ final class InboxKeys {
         return new Position("keyed by source", "", event.id(), MARKED, OptionalLong.empty());
     }
 
+    /** Hashed, since the key may have the greatest length already. */
+    private static String ofTenant(String key, String tenant) {
+        return TenantNames.qualify(tenant, "@" + UUID.nameUUIDFromBytes(key.getBytes(UTF_8)));
+    }
+
+    private static Position tenantMarker(String key) {
+        return new Position("keyed by tenant", "", key, MARKED, OptionalLong.empty());
+    }
+
     /** Advancing to 0 reads the marker under a lock; a plain query might see an older snapshot. */
-    private static boolean isKeyedBySource(InboxTable table, ReceivedEvent event) {
-        Position marker = marker(event);
+    private static boolean isMarked(InboxTable table, ReceivedEvent event, Position marker) {
         return !table.receive(event, marker).isDuplicate()
                 || table.advance(marker, 0).orElse(0) == MARKED;
     }

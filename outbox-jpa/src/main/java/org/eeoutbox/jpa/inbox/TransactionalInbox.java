@@ -8,7 +8,9 @@ import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxOrderException;
@@ -17,7 +19,7 @@ import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
-import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.spi.OutboxStore.Outcome;
@@ -33,7 +35,7 @@ public class TransactionalInbox implements Inbox {
     private OwnTransaction ownTransaction;
 
     @Inject
-    private Schema schema;
+    private CurrentStore stores;
 
     @Inject
     private InboxSettings settings;
@@ -58,18 +60,23 @@ public class TransactionalInbox implements Inbox {
 
     @Override
     public <E extends Exception> Outcome process(ReceivedEvent event, String consumer, Work<E> work) throws E {
+        return process(event, Optional.empty(), consumer, work);
+    }
+
+    /** The same for an event whose attributes may be known. */
+    <E extends Exception> Outcome process(
+            ReceivedEvent event, Optional<EventMetadata> metadata, String consumer, Work<E> work) throws E {
         if (consumer.isBlank() || consumer.length() > MAX_CONSUMER) {
             throw new OutboxMessageException("'" + consumer + "' is not a valid consumer name: it must have 1 to "
                     + MAX_CONSUMER + " characters that are not all blank.");
         }
-        Delivery<E> delivery = new Delivery<>(event, consumer, work);
         try {
             int status = registry.getTransactionStatus();
-            if (status == Status.STATUS_NO_TRANSACTION) {
-                return inOwnTransaction(delivery);
-            }
-            if (status == Status.STATUS_ACTIVE) {
-                return inTransaction(delivery);
+            if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_ACTIVE) {
+                Recipient current = Recipient.current(stores, consumer);
+                Delivery<E> delivery =
+                        new Delivery<>(event, metadata.map(current::of).orElse(current), consumer, work);
+                return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
             throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
                     + consumer + "' in a transaction that cannot commit (status " + status
@@ -83,13 +90,15 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** Advances the order check past an event that the consumer does not take. Its id is not stored, so it can be replayed. */
-    void skip(ReceivedEvent event, String consumer) {
+    void skip(ReceivedEvent event, EventMetadata metadata, String consumer) {
         if (event.position().isEmpty() || settings.order(consumer) == OrderPolicy.IGNORE) {
             return;
         }
-        Position position = event.position().get();
+        Recipient recipient = Recipient.current(stores, consumer).of(metadata);
+        Position position = recipient.position(event).orElseThrow();
         ownTransaction.call(() -> {
-            if (Arrival.ofNew(position, table(consumer).advance(position, position.sequence())) == Arrival.GAP) {
+            InboxTable table = table(recipient, consumer);
+            if (Arrival.ofNew(position, table.advance(position, position.sequence())) == Arrival.GAP) {
                 report(event, consumer, Arrival.GAP);
                 enforceOrder(event, consumer, Arrival.GAP);
             }
@@ -106,11 +115,19 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** Changes the order check of an event's aggregate in a transaction of its own, unless the order is ignored. */
-    void note(ReceivedEvent event, String consumer, BiConsumer<InboxTable, Position> what) {
-        event.position()
+    void note(ReceivedEvent event, EventMetadata metadata, String consumer, BiConsumer<InboxTable, Position> what) {
+        if (event.position().isPresent() && settings.order(consumer) != OrderPolicy.IGNORE) {
+            note(event, Recipient.current(stores, consumer).of(metadata), consumer, what);
+        }
+    }
+
+    private void note(
+            ReceivedEvent event, Recipient recipient, String consumer, BiConsumer<InboxTable, Position> what) {
+        recipient
+                .position(event)
                 .filter(position -> settings.order(consumer) != OrderPolicy.IGNORE)
                 .ifPresent(position -> ownTransaction.call(() -> {
-                    what.accept(table(consumer), position);
+                    what.accept(table(recipient, consumer), position);
                     return null;
                 }));
     }
@@ -130,7 +147,7 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private record Delivery<E extends Exception>(ReceivedEvent event, String consumer, Work<E> work) {}
+    private record Delivery<E extends Exception>(ReceivedEvent event, Recipient recipient, String consumer, Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
     private <E extends Exception> Outcome inOwnTransaction(Delivery<E> delivery) throws E {
@@ -150,14 +167,14 @@ public class TransactionalInbox implements Inbox {
     /** In a transaction of its own, since that of the delivery was rolled back. */
     private void note(Delivery<?> delivery, Throwable reason, BiConsumer<InboxTable, Position> what) {
         try {
-            note(delivery.event(), delivery.consumer(), what);
+            note(delivery.event(), delivery.recipient(), delivery.consumer(), what);
         } catch (RuntimeException e) {
             reason.addSuppressed(e);
         }
     }
 
-    private InboxTable table(String consumer) {
-        return new InboxTable(TransactionSql.early(em), schema, consumer);
+    private InboxTable table(Recipient recipient, String consumer) {
+        return new InboxTable(TransactionSql.early(em), recipient.schema(), consumer);
     }
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */
@@ -188,11 +205,13 @@ public class TransactionalInbox implements Inbox {
 
     private Arrival receive(Delivery<?> delivery) {
         ReceivedEvent event = delivery.event();
+        Recipient recipient = delivery.recipient();
         try {
             return InboxKeys.receive(
-                    table(delivery.consumer()),
+                    table(recipient, delivery.consumer()),
                     event,
-                    event.position().filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE));
+                    recipient.position(event).filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE),
+                    recipient.tenant());
         } catch (PersistenceException e) {
             throw new OutboxStoreException(
                     "The inbox could not record event " + event.id() + " for the consumer '" + delivery.consumer()

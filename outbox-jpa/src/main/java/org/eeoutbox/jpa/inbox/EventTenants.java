@@ -1,0 +1,151 @@
+package org.eeoutbox.jpa.inbox;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.interceptor.InvocationContext;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.wiring.JdbcStores;
+import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and enters the tenant for the {@code @Idempotent} methods that the outbox does not call itself. Thread-safe. */
+@NullMarked
+@ApplicationScoped
+@SuppressWarnings("NullAway.Init") // CDI sets the fields.
+public class EventTenants {
+
+    /**
+     * What a call's arguments say.
+     *
+     * @param metadata empty if they give nothing but an id
+     * @param tenant empty if it is up to the caller
+     */
+    record Origin(Optional<EventMetadata> metadata, Optional<String> tenant) {}
+
+    private final Map<Method, IdempotentMethod> methods = new ConcurrentHashMap<>();
+
+    @Inject
+    private JdbcStores stores;
+
+    @Inject
+    private ThreadTransaction transaction;
+
+    /** For CDI. */
+    protected EventTenants() {}
+
+    boolean exist() {
+        return stores.tenants().isPresent();
+    }
+
+    /** Throws if the event has attributes, but no valid tenant. */
+    Origin of(InvocationContext call) {
+        if (call.getContextData().get(Origin.class.getName()) instanceof Origin known) {
+            return known;
+        }
+        IdempotentMethod method = methods.computeIfAbsent(call.getMethod(), IdempotentMethod::of);
+        Optional<EventMetadata> metadata = method.metadata(
+                call.getParameters(), call.getTarget().getClass().getClassLoader());
+        Origin origin = method.takesId()
+                ? new Origin(Optional.empty(), metadata.flatMap(this::tenantOf))
+                : new Origin(metadata, metadata.map(event -> tenantOf(event).orElseThrow(() -> missing(event))));
+        call.getContextData().put(Origin.class.getName(), origin);
+        return origin;
+    }
+
+    private Optional<String> tenantOf(EventMetadata event) {
+        Optional<String> tenant = event.tenant().or(() -> bean().derive(event));
+        tenant.flatMap(TenantNames::whyInvalid).ifPresent(reason -> {
+            throw new OutboxMessageException("The tenant of the event " + id(event) + " has an invalid name: " + reason
+                    + ". Correct its producer, or Tenants.derive().");
+        });
+        return tenant;
+    }
+
+    private static OutboxMessageException missing(EventMetadata event) {
+        return new OutboxMessageException("The event " + id(event) + " has no tenant. Let its producer send the"
+                + " CloudEvents attribute " + TenantNames.ATTRIBUTE + ", or find its tenant in Tenants.derive().");
+    }
+
+    private static String id(EventMetadata event) {
+        return event.attribute("id").orElse("without an id");
+    }
+
+    /** Whether the tenant is another than the thread's. Throws if it cannot be entered. */
+    boolean mustEnter(Origin origin, Method method) {
+        if (origin.tenant().isEmpty() || origin.tenant().equals(bean().current())) {
+            return false;
+        }
+        String tenant = origin.tenant().get();
+        if (transaction.exists()) {
+            throw IdempotentMethod.problem(
+                    method,
+                    "got an event of the tenant '" + tenant + "' in a transaction that began without that tenant. Call"
+                            + " it outside a transaction, so that the outbox can enter the tenant first (in a"
+                            + " message-driven bean, with @TransactionAttribute(NOT_SUPPORTED)), or begin the"
+                            + " transaction inside Tenants.runAs()");
+        }
+        if (!bean().exists(tenant)) {
+            throw new OutboxMessageException("An event of the unknown tenant '" + tenant + "' was delivered to "
+                    + method.getDeclaringClass().getName() + "." + method.getName()
+                    + ". Add the tenant, so that Tenants.exists() knows it, and deliver the event again.");
+        }
+        return true;
+    }
+
+    /** Whatever the step throws comes out, even if the application's bean catches it. */
+    @Nullable
+    Object enter(Origin origin, Callable<@Nullable Object> step) throws Exception {
+        Entry entry = new Entry(step);
+        bean().runAs(origin.tenant().orElseThrow(), entry);
+        return entry.result();
+    }
+
+    private Tenants bean() {
+        return stores.tenants().orElseThrow();
+    }
+
+    private static final class Entry implements Runnable {
+        private final Callable<@Nullable Object> step;
+        private boolean ended;
+        private @Nullable Object result;
+        private @Nullable Throwable failure;
+
+        Entry(Callable<@Nullable Object> step) {
+            this.step = step;
+        }
+
+        @Override
+        public void run() {
+            try {
+                result = step.call();
+            } catch (Exception | Error e) {
+                failure = e;
+            }
+            ended = true;
+        }
+
+        @Nullable
+        Object result() throws Exception {
+            if (!ended) {
+                throw new OutboxConfigurationException(
+                        "Tenants.runAs() returned without having run its call. Run it once, on the calling thread.");
+            }
+            if (failure instanceof Exception e) {
+                throw e;
+            }
+            if (failure instanceof Error e) {
+                throw e;
+            }
+            return result;
+        }
+    }
+}

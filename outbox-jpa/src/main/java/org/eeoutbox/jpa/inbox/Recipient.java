@@ -1,0 +1,66 @@
+package org.eeoutbox.jpa.inbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.CurrentStore;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Whose inbox takes an event.
+ *
+ * @param schema that of the current tenant's store
+ * @param tenant the name that keeps the event's keys apart from those of other tenants; empty if they need none
+ */
+@NullMarked
+record Recipient(Schema schema, Optional<String> tenant) {
+
+    static Recipient current(CurrentStore stores, String consumer) {
+        CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");
+        return new Recipient(scope.store().schema(), scope.tenant());
+    }
+
+    /**
+     * An outbox's own event keeps its keys. Its id is globally unique, and its position names the tenant exactly if its
+     * producer has counted per tenant.
+     */
+    Recipient of(EventMetadata event) {
+        return tenant.isPresent() && isFromOutbox(event) ? new Recipient(schema, Optional.empty()) : this;
+    }
+
+    /** Of the UUIDs that have a source, {@link ReceivedEvent} leaves only an outbox's without a scope. */
+    private static boolean isFromOutbox(EventMetadata event) {
+        String id = event.attribute("id").orElse(null);
+        return event.attribute("source").isPresent()
+                && event.attribute("aggregatetype").isPresent()
+                && Headers.read(event)
+                        .filter(read -> read.id().equals(id) && read.idScope().isEmpty())
+                        .isPresent();
+    }
+
+    /** An event's position among those of its tenant. */
+    Optional<Position> position(ReceivedEvent event) {
+        return tenant.isEmpty() ? event.position() : event.position().map(each -> qualify(each, tenant.get()));
+    }
+
+    private static Position qualify(Position position, String tenant) {
+        String plain = position.aggregateId();
+        if (plain.startsWith(TenantNames.prefix(tenant))) {
+            return position;
+        }
+        String id = TenantNames.qualify(tenant, plain);
+        if (id.length() > OutboxMessage.MAX_AGGREGATE_ID) {
+            id = TenantNames.qualify(
+                    tenant, UUID.nameUUIDFromBytes(plain.getBytes(UTF_8)).toString());
+        }
+        return new Position(
+                position.source(), position.aggregateType(), id, position.sequence(), position.previousSequence());
+    }
+}
