@@ -93,6 +93,8 @@ public final class TenantNames {
         String encoded = URLEncoder.encode(tenant, UTF_8).replace("+", "%20");
         return source
                 + '/'
-                + (encoded.length() <= Tenants.MAX_NAME ? encoded : "~" + UUID.nameUUIDFromBytes(tenant.getBytes(UTF_8)));
+                + (encoded.length() <= Tenants.MAX_NAME
+                        ? encoded
+                        : "~" + UUID.nameUUIDFromBytes(tenant.getBytes(UTF_8)));
     }
 }

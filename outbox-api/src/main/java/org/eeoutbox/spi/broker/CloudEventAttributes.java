@@ -86,7 +86,11 @@ public final class CloudEventAttributes {
         OutboxMessage message = event.message();
         to.accept("specversion", "1.0");
         to.accept("id", event.id().toString());
-        to.accept("source", TenantNames.of(message).map(tenant -> TenantNames.source(source, tenant)).orElse(source));
+        to.accept(
+                "source",
+                TenantNames.of(message)
+                        .map(tenant -> TenantNames.source(source, tenant))
+                        .orElse(source));
         to.accept("type", message.type());
         to.accept("time", event.occurredAt().toString());
         to.accept("subject", TenantNames.plainId(message));

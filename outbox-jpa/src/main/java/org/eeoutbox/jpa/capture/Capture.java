@@ -192,7 +192,8 @@ public class Capture implements Outbox {
     private TransactionCapture current(Scope scope) {
         TransactionCapture current = (TransactionCapture) registry.getResource(KEY);
         if (current == null) {
-            TransactionCapture begun = new TransactionCapture(em, (sql, events) -> writer(sql, scope, events), registry);
+            TransactionCapture begun =
+                    new TransactionCapture(em, (sql, events) -> writer(sql, scope, events), registry);
             try {
                 // Payara finds the persistence unit by who calls, which it no longer knows when a start-up singleton's
                 // transaction completes.

@@ -76,11 +76,13 @@ final class RouteGuard {
     private static String problem(Connection connection, Scope scope, String channel, Route route) throws SQLException {
         String elsewhere = "connection leads to another database (" + connection.getCatalog() + ") than ";
         String unserved = route == Route.UNSERVED
-                ? ", and no relay has registered the channel '" + channel + "' there, so nobody would publish the event."
+                ? ", and no relay has registered the channel '" + channel
+                        + "' there, so nobody would publish the event."
                 : ".";
         return scope.tenant()
                 .map(tenant -> elsewhere + "the store '" + scope.store().name() + "' of the tenant '" + tenant + "'"
-                        + unserved + " List that database in Tenants.stores() under the tenant's name, or name its store"
+                        + unserved
+                        + " List that database in Tenants.stores() under the tenant's name, or name its store"
                         + " in Tenants.storeOf(). Enter the tenant before the transaction begins.")
                 .orElseGet(() -> elsewhere + "the persistence unit's jta-data-source" + unserved
                         + " Add a bean of type org.eeoutbox.spi.Tenants that lists the database in stores(), or run a"

@@ -127,8 +127,8 @@ public class BatchTransactions {
                     return refuse();
                 }
             }
-            List<Arrival> arrivals =
-                    InboxKeys.receiveAll(table(current.schema(), consumer, patience), members).orElse(null);
+            List<Arrival> arrivals = InboxKeys.receiveAll(table(current.schema(), consumer, patience), members)
+                    .orElse(null);
             if (arrivals == null) {
                 return refuse();
             }

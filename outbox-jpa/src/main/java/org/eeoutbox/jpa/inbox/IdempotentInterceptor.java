@@ -102,8 +102,7 @@ public class IdempotentInterceptor {
             deliveries.add(method.consumer(), Kind.FAILED);
             throw e;
         }
-        Callable<Object> step =
-                () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), work);
+        Callable<Object> step = () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), work);
         return mustEnter ? tenants.enter(origin.get(), step) : step.call();
     }
 

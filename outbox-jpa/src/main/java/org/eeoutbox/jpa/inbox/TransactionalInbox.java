@@ -147,7 +147,8 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private record Delivery<E extends Exception>(ReceivedEvent event, Recipient recipient, String consumer, Work<E> work) {}
+    private record Delivery<E extends Exception>(
+            ReceivedEvent event, Recipient recipient, String consumer, Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
     private <E extends Exception> Outcome inOwnTransaction(Delivery<E> delivery) throws E {
@@ -210,7 +211,9 @@ public class TransactionalInbox implements Inbox {
             return InboxKeys.receive(
                     table(recipient, delivery.consumer()),
                     event,
-                    recipient.position(event).filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE),
+                    recipient
+                            .position(event)
+                            .filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE),
                     recipient.tenant());
         } catch (PersistenceException e) {
             throw new OutboxStoreException(

@@ -87,7 +87,8 @@ public final class JdbcStores implements Stores {
     }
 
     private String oneStoreOnly() {
-        return "Tenants.stores() lists further stores, but " + host.oneStoreOnly().orElseThrow()
+        return "Tenants.stores() lists further stores, but "
+                + host.oneStoreOnly().orElseThrow()
                 + " reads the log of one database only. Remove that setting, so that the relay polls every store, or"
                 + " keep all tenants in the default store.";
     }

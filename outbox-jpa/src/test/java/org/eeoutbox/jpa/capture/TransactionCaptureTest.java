@@ -21,8 +21,8 @@ class TransactionCaptureTest {
             throw error;
         });
         List<String> calls = new ArrayList<>();
-        TransactionCapture capture =
-                new TransactionCapture(em, (sql, events) -> null, proxy(TransactionSynchronizationRegistry.class, calls::add));
+        TransactionCapture capture = new TransactionCapture(
+                em, (sql, events) -> null, proxy(TransactionSynchronizationRegistry.class, calls::add));
         capture.register(() -> {}, () -> {});
         capture.early();
         assertThat(calls).contains("setRollbackOnly");

@@ -34,14 +34,25 @@ public final class TestStores implements Tenants {
         Duration day = Duration.ofDays(1);
         RetentionPeriods periods = new RetentionPeriods(day, day, day);
         StoreSettings settings = new StoreSettings(
-                "jdbc/shop", CHANNELS, 1, mode, periods, TableNames.DEFAULT, Optional.empty(), Optional.empty(), Set.of());
+                "jdbc/shop",
+                CHANNELS,
+                1,
+                mode,
+                periods,
+                TableNames.DEFAULT,
+                Optional.empty(),
+                Optional.empty(),
+                Set.of());
         JdbcStore.Shared shared = new JdbcStore.Shared(
                 settings, () -> new Application("shop", CHANNELS, periods, List.of(), "", true), JdbcParking::new);
         stores = new JdbcStores(
                 new JdbcStore(DEFAULT_STORE, new Schema(unit, mode, TableNames.DEFAULT), Optional::empty, shared),
                 shared,
                 new JdbcStores.Host(
-                        () -> withBean ? Optional.of(this) : Optional.empty(), oneStoreOnly, Runnable::run, clock::get));
+                        () -> withBean ? Optional.of(this) : Optional.empty(),
+                        oneStoreOnly,
+                        Runnable::run,
+                        clock::get));
     }
 
     public static TestStores withBean(DataSource unit, Schema.Mode mode) {

@@ -30,10 +30,14 @@ public final class RoutedShop {
     static final Map<String, DataSource> ROUTES = new ConcurrentHashMap<>();
     static final Map<String, DataSource> LISTED = new ConcurrentHashMap<>();
     static final Map<String, String> CONFIG = Map.of(
-            "jakarta.persistence.provider", "org.hibernate.jpa.HibernatePersistenceProvider",
-            "hibernate.tenant_identifier_resolver", Resolver.class.getName(),
-            "hibernate.multi_tenant_connection_provider", Router.class.getName(),
-            "outbox.inbox.billing.order", "reject");
+            "jakarta.persistence.provider",
+            "org.hibernate.jpa.HibernatePersistenceProvider",
+            "hibernate.tenant_identifier_resolver",
+            Resolver.class.getName(),
+            "hibernate.multi_tenant_connection_provider",
+            Router.class.getName(),
+            "outbox.inbox.billing.order",
+            "reject");
 
     private RoutedShop() {}
 

@@ -43,7 +43,8 @@ import org.junit.jupiter.api.Test;
 /** Capture and inbox with Hibernate's multi-tenancy. Acme has a database of its own; globex and initech share the unit's. */
 class RoutedShopIT {
 
-    private static final String INVOICES = "CREATE TABLE invoice (id bigint GENERATED ALWAYS AS IDENTITY, name varchar(200))";
+    private static final String INVOICES =
+            "CREATE TABLE invoice (id bigint GENERATED ALWAYS AS IDENTITY, name varchar(200))";
     private static final String OWN_ID = "0190a0b0-0000-7000-8000-000000000001";
 
     private final Container container = new Container();
@@ -71,10 +72,13 @@ class RoutedShopIT {
 
         append("acme", order());
         append("globex", order().extension("outboxtenant", "acme"));
-        as("globex", () -> bean(Work.class).inTransaction(() -> {
-            bean(Outbox.class).append(order().header("outboxtenant", "acme").build());
-            as("initech", () -> bean(Outbox.class).append(order().build()));
-        }));
+        as(
+                "globex",
+                () -> bean(Work.class).inTransaction(() -> {
+                    bean(Outbox.class)
+                            .append(order().header("outboxtenant", "acme").build());
+                    as("initech", () -> bean(Outbox.class).append(order().build()));
+                }));
 
         assertThat(events(acme.source())).containsExactly("acme/42 1");
         assertThat(events(shared())).containsExactly("globex/42 1", "globex/42 2", "initech/42 1");
@@ -91,15 +95,19 @@ class RoutedShopIT {
         Work work = bean(Work.class);
 
         assertThatThrownBy(() -> append(null, order())).hasMessageContaining("was fired without a tenant");
-        assertThatThrownBy(() -> as("globex", () -> work.inTransaction(() -> {
-                    bean(Outbox.class).append(order().build());
-                    as("acme", () -> bean(Outbox.class).append(order().build()));
-                })))
+        assertThatThrownBy(() -> as(
+                        "globex",
+                        () -> work.inTransaction(() -> {
+                            bean(Outbox.class).append(order().build());
+                            as("acme", () -> bean(Outbox.class).append(order().build()));
+                        })))
                 .hasMessageContaining("Use a transaction for each store");
-        assertThatThrownBy(() -> as("globex", () -> work.inTransaction(() -> {
-                    work.bill("opens the persistence context");
-                    as("acme", () -> bean(Outbox.class).append(order().build()));
-                })))
+        assertThatThrownBy(() -> as(
+                        "globex",
+                        () -> work.inTransaction(() -> {
+                            work.bill("opens the persistence context");
+                            as("acme", () -> bean(Outbox.class).append(order().build()));
+                        })))
                 .hasStackTraceContaining("than the store 'acme' of the tenant 'acme'");
         RoutedShop.LISTED.clear();
         bean(Stores.class).refresh();
@@ -112,9 +120,7 @@ class RoutedShopIT {
 
     @Test
     void withoutTheBeanADatabaseWithoutARelayIsRefused() throws Exception {
-        new Schema(
-                        acme.source(), Schema.Mode.CREATE, TableNames.DEFAULT)
-                .dialect();
+        new Schema(acme.source(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
         deploy(Map.of(), List.of(), List.of(ShopTenants.class));
 
         assertThatThrownBy(() -> append("acme", order())).hasStackTraceContaining("no relay has registered");
@@ -133,18 +139,23 @@ class RoutedShopIT {
         Runnable cancel = () -> bean(OutboxSchedule.class).cancel(reminder.build());
 
         assertThatThrownBy(() -> bean(Work.class).inTransaction(cancel)).hasMessageContaining("without a tenant");
-        assertThatThrownBy(() -> as("globex", () -> bean(Work.class).inTransaction(() -> {
-                    bean(Work.class).bill("opens the persistence context");
-                    as("acme", cancel);
-                })))
+        assertThatThrownBy(() -> as(
+                        "globex",
+                        () -> bean(Work.class).inTransaction(() -> {
+                            bean(Work.class).bill("opens the persistence context");
+                            as("acme", cancel);
+                        })))
                 .hasMessageContaining("another database");
         as("acme", () -> bean(Work.class).inTransaction(cancel));
-        as("globex", () -> bean(Work.class).inTransaction(() -> {
-            bean(Outbox.class).append(reminder.build());
-            cancel.run();
-        }));
+        as(
+                "globex",
+                () -> bean(Work.class).inTransaction(() -> {
+                    bean(Outbox.class).append(reminder.build());
+                    cancel.run();
+                }));
 
-        assertThat(strings(acme.source(), "SELECT aggregateid FROM outbox_waiting")).isEmpty();
+        assertThat(strings(acme.source(), "SELECT aggregateid FROM outbox_waiting"))
+                .isEmpty();
         assertThat(strings(shared(), "SELECT aggregateid FROM outbox_waiting")).containsExactly("initech/42");
     }
 
@@ -162,7 +173,8 @@ class RoutedShopIT {
         }
         consumers.onEvent(foreign("globex", "3", 3));
 
-        assertThatThrownBy(() -> consumers.onEvent(foreign("initech", "4", 4))).isInstanceOf(OutboxOrderException.class);
+        assertThatThrownBy(() -> consumers.onEvent(foreign("initech", "4", 4)))
+                .isInstanceOf(OutboxOrderException.class);
         assertThat(invoices(acme.source())).containsExactly("acme:1", "acme:" + uuid);
         assertThat(invoices(shared()))
                 .containsExactly("globex:1", "globex:" + uuid, "initech:1", "initech:" + uuid, "globex:3");
@@ -173,15 +185,19 @@ class RoutedShopIT {
         deploy(Map.of());
         ReceivedEvent event = new ReceivedEvent(
                 OWN_ID, Optional.of(new ReceivedEvent.Position("erp", "", "42", 1, OptionalLong.of(0))));
-        Runnable process = () -> bean(Inbox.class).process(event, "billing", () -> bean(Work.class).bill("single"));
+        Runnable process = () -> bean(Inbox.class)
+                .process(event, "billing", () -> bean(Work.class).bill("single"));
 
         for (String tenant : List.of("globex", "initech", "globex")) {
             as(tenant, process);
         }
-        as("globex", () -> bean(ConsumerSupport.class).share(batch -> {
-            batch.receive("billing", List.of(new Entry(foreign("globex", "7", 1), true)), Duration.ofSeconds(9));
-            bean(Work.class).bill("batch");
-        }));
+        as(
+                "globex",
+                () -> bean(ConsumerSupport.class).share(batch -> {
+                    batch.receive(
+                            "billing", List.of(new Entry(foreign("globex", "7", 1), true)), Duration.ofSeconds(9));
+                    bean(Work.class).bill("batch");
+                }));
         bean(Consumers.class).onEvent(foreign("globex", "7", 1));
         bean(Consumers.class).onEvent(foreign("initech", "7", 1));
 
@@ -192,8 +208,10 @@ class RoutedShopIT {
     @Test
     void whatWasProcessedBeforeTheBeanStaysADuplicate() throws Exception {
         deploy(Map.of());
-        strings(shared(), "SELECT consumer FROM FINAL TABLE (INSERT INTO outbox_inbox (consumer, event_id) VALUES"
-                + " ('billing', '" + OWN_ID + "'), ('billing', '/erp 1'), ('ids', 'old'))");
+        strings(
+                shared(),
+                "SELECT consumer FROM FINAL TABLE (INSERT INTO outbox_inbox (consumer, event_id) VALUES"
+                        + " ('billing', '" + OWN_ID + "'), ('billing', '/erp 1'), ('ids', 'old'))");
         Consumers consumers = bean(Consumers.class);
 
         consumers.onEvent(own(OWN_ID, Map.of(), Map.of("customer", "globex")));
@@ -209,7 +227,8 @@ class RoutedShopIT {
         deploy(Map.of());
         String older = OWN_ID.replace("001", "002");
 
-        bean(Consumers.class).onEvent(own(OWN_ID, Map.of("outboxtenant", "globex", "source", "/shop/globex"), Map.of()));
+        bean(Consumers.class)
+                .onEvent(own(OWN_ID, Map.of("outboxtenant", "globex", "source", "/shop/globex"), Map.of()));
         bean(Consumers.class).onEvent(own(older, Map.of(), Map.of("customer", "globex")));
 
         assertThat(strings(shared(), "SELECT event_id FROM outbox_inbox")).containsExactlyInAnyOrder(OWN_ID, older);
@@ -247,8 +266,14 @@ class RoutedShopIT {
         append("acme", order());
         acme.close();
 
-        as("acme", () -> assertThat(bean(ConsumerSupport.class).isDatabaseAvailable()).isFalse());
-        as("globex", () -> assertThat(bean(ConsumerSupport.class).isDatabaseAvailable()).isTrue());
+        as(
+                "acme",
+                () -> assertThat(bean(ConsumerSupport.class).isDatabaseAvailable())
+                        .isFalse());
+        as(
+                "globex",
+                () -> assertThat(bean(ConsumerSupport.class).isDatabaseAvailable())
+                        .isTrue());
     }
 
     @Test
@@ -309,11 +334,16 @@ class RoutedShopIT {
     private static EventMetadata foreign(String tenant, String id, int sequence) {
         return EventMetadata.of(
                 Map.of(
-                        "id", id,
-                        "source", "/erp",
-                        "subject", "42",
-                        "sequence", Integer.toString(sequence),
-                        "previoussequence", Integer.toString(sequence - 1)),
+                        "id",
+                        id,
+                        "source",
+                        "/erp",
+                        "subject",
+                        "42",
+                        "sequence",
+                        Integer.toString(sequence),
+                        "previoussequence",
+                        Integer.toString(sequence - 1)),
                 Map.of("customer", tenant));
     }
 
