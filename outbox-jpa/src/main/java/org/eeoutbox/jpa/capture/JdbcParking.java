@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
@@ -116,8 +117,17 @@ public final class JdbcParking implements Parking {
         return read(sql -> new SkippedCopies(sql, copy).excusePredecessor(consumer));
     }
 
+    /** A listed store's tables may not fit while the application runs. That is no fault of an event. */
+    private SqlContext tables() {
+        try {
+            return schema.context();
+        } catch (OutboxConfigurationException e) {
+            throw new OutboxStoreException("Cannot use the tables for parked events. " + e.getMessage(), e);
+        }
+    }
+
     private <T> T read(LocalTransaction.Work<T> query) {
-        SqlContext context = schema.context();
+        SqlContext context = tables();
         try (Connection connection = dataSource.getConnection()) {
             return query.in(context.on(connection));
         } catch (SQLException e) {
@@ -135,7 +145,7 @@ public final class JdbcParking implements Parking {
                 ? new Counter(channel, message.aggregateType(), message.aggregateId(), 0)
                 : new Counter(channel, "-", "-", 0);
         try {
-            return LocalTransaction.run(dataSource, schema.context(), Transitions.IDLE_TIMEOUT, sql -> {
+            return LocalTransaction.run(dataSource, tables(), Transitions.IDLE_TIMEOUT, sql -> {
                 if (original != null && !new ClaimedRow(sql, schema.dialect(), original).lockIfUnchanged()) {
                     return Optional.empty();
                 }

@@ -46,12 +46,16 @@ public class EventTenants {
         return stores.tenants().isPresent();
     }
 
+    IdempotentMethod method(InvocationContext call) {
+        return methods.computeIfAbsent(call.getMethod(), IdempotentMethod::of);
+    }
+
     /** Throws if the event has attributes, but no valid tenant. */
     Origin of(InvocationContext call) {
         if (call.getContextData().get(Origin.class.getName()) instanceof Origin known) {
             return known;
         }
-        IdempotentMethod method = methods.computeIfAbsent(call.getMethod(), IdempotentMethod::of);
+        IdempotentMethod method = method(call);
         Optional<EventMetadata> metadata = method.metadata(
                 call.getParameters(), call.getTarget().getClass().getClassLoader());
         Origin origin = method.takesId()

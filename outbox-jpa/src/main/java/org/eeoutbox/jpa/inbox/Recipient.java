@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.tenant.TenantNames;
@@ -22,9 +24,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Recipient(Schema schema, Optional<String> tenant) {
 
+    /** A store that is unlisted or has unfit tables is like one that is down: no fault of the event, which must not be skipped. */
     static Recipient current(CurrentStore stores, String consumer) {
-        CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");
-        return new Recipient(scope.store().schema(), scope.tenant());
+        try {
+            CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");
+            return new Recipient(scope.store().schema(), scope.tenant());
+        } catch (OutboxConfigurationException e) {
+            throw new OutboxStoreException("The inbox cannot use the tenant's store. " + e.getMessage(), e);
+        }
     }
 
     /**

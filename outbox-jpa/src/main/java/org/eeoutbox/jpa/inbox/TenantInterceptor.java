@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.inbox;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -10,12 +12,13 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
+import org.eeoutbox.spi.InboxCounts.Kind;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Enters an event's tenant before {@code @Transactional} and the application's interceptors. The dispatcher has done so
- * for a typed consumer.
+ * for a typed consumer. If a transaction is open already, {@link IdempotentInterceptor} decides.
  */
 @NullMarked
 @Idempotent("")
@@ -24,14 +27,26 @@ import org.jspecify.annotations.Nullable;
 public class TenantInterceptor {
 
     private final EventTenants tenants;
+    private final ThreadTransaction transaction;
+    private final Deliveries deliveries;
     private final OutboxExtension outbox;
+    private final Instance<RequestContextController> requests;
 
     @Inject
-    TenantInterceptor(EventTenants tenants, OutboxExtension outbox) {
+    TenantInterceptor(
+            EventTenants tenants,
+            ThreadTransaction transaction,
+            Deliveries deliveries,
+            OutboxExtension outbox,
+            Instance<RequestContextController> requests) {
         this.tenants = tenants;
+        this.transaction = transaction;
+        this.deliveries = deliveries;
         this.outbox = outbox;
+        this.requests = requests;
     }
 
+    /** A connector's thread has no request context, and the application may keep its tenant there. */
     @AroundInvoke
     @Nullable
     Object enter(InvocationContext call) throws Exception {
@@ -39,16 +54,33 @@ public class TenantInterceptor {
             return call.proceed();
         }
         outbox.awaitStart();
-        Optional<Origin> other = tenants.exist() ? toEnter(call) : Optional.empty();
-        return other.isPresent() ? tenants.enter(other.get(), call::proceed) : call.proceed();
+        if (!tenants.exist()) {
+            return call.proceed();
+        }
+        RequestContextController request = requests.get();
+        boolean activated = request.activate();
+        try {
+            Optional<Origin> other = transaction.exists() ? Optional.empty() : toEnter(call);
+            return other.isPresent() ? tenants.enter(other.get(), call::proceed) : call.proceed();
+        } finally {
+            if (activated) {
+                request.deactivate();
+            }
+            requests.destroy(request);
+        }
     }
 
-    /** {@link IdempotentInterceptor} meets the same failure before the method runs, and knows how to report it. */
     private Optional<Origin> toEnter(InvocationContext call) {
+        IdempotentMethod method = tenants.method(call);
         try {
             return Optional.of(tenants.of(call)).filter(origin -> tenants.mustEnter(origin, call.getMethod()));
         } catch (RuntimeException e) {
-            return Optional.empty();
+            if (method.takesMessage()) {
+                // IdempotentInterceptor asks again, and nacks the message.
+                return Optional.empty();
+            }
+            deliveries.add(method.consumer(), Kind.FAILED);
+            throw e;
         }
     }
 }

@@ -1,10 +1,12 @@
 package org.eeoutbox.jpa.store;
 
 import java.sql.SQLException;
+import java.util.Optional;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Sequences;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
@@ -48,13 +50,23 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
 
     /** An event that is late already does not count. */
     private boolean isEarlierParked(EventOrder event, Position position, String consumer) throws SQLException {
-        SequenceKey key =
-                new SequenceKey(consumer, position.source(), position.aggregateType(), position.aggregateId());
-        String query = "SELECT last_sequence FROM outbox_inbox_sequence" + SequenceKey.WHERE;
-        long last = sql.first(row -> row.getLong(1), query, key.parameters()).orElse(Long.MIN_VALUE);
+        // The inbox has a foreign event under its tenant's name, which the copy's own id has too.
+        Optional<Long> processed = TenantNames.of(copy.message()).isPresent()
+                ? lastProcessed(consumer, position, copy.message().aggregateId())
+                : Optional.empty();
+        if (processed.isEmpty()) {
+            processed = lastProcessed(consumer, position, position.aggregateId());
+        }
+        long last = processed.orElse(Long.MIN_VALUE);
         return new ParkedQueue(sql, aggregate(), copy.shard())
                 .earlierThan(event).stream()
                         .anyMatch(earlier -> earlier.position().orElseThrow().sequence() > last);
+    }
+
+    private Optional<Long> lastProcessed(String consumer, Position position, String aggregateId) throws SQLException {
+        SequenceKey key = new SequenceKey(consumer, position.source(), position.aggregateType(), aggregateId);
+        String query = "SELECT last_sequence FROM outbox_inbox_sequence" + SequenceKey.WHERE;
+        return sql.first(row -> row.getLong(1), query, key.parameters());
     }
 
     private long skippedJustBefore() {

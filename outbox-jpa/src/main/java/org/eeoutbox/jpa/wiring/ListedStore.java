@@ -4,7 +4,10 @@ import static java.util.stream.Collectors.toMap;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
@@ -88,8 +91,19 @@ final class ListedStore extends JdbcStore {
     /** If the tables are the default store's, that one counts their events, and this one is like a second node. */
     @Override
     public Backlog backlog() {
-        return channels -> hasTablesOf(defaultStore)
-                ? channels.stream().collect(toMap(channel -> channel, channel -> NOTHING))
-                : super.backlog().read(channels);
+        Backlog tables = super.backlog();
+        return new Backlog() {
+            @Override
+            public Map<String, Standing> read(Set<String> channels) {
+                return hasTablesOf(defaultStore)
+                        ? channels.stream().collect(toMap(channel -> channel, channel -> NOTHING))
+                        : tables.read(channels);
+            }
+
+            @Override
+            public Optional<Duration> untilDue(Set<String> channels) {
+                return tables.untilDue(channels);
+            }
+        };
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.testing.internal;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -91,6 +92,9 @@ public final class RoutedShop {
 
     @ApplicationScoped
     public static class ShopTenants implements Tenants {
+        @Inject
+        Catalog catalog;
+
         @Override
         public Optional<String> current() {
             return Optional.ofNullable(TENANT.get());
@@ -98,7 +102,7 @@ public final class RoutedShop {
 
         @Override
         public boolean exists(String tenant) {
-            return !tenant.equals("nobody");
+            return catalog.has(tenant);
         }
 
         @Override
@@ -114,6 +118,13 @@ public final class RoutedShop {
         @Override
         public Map<String, DataSource> stores() {
             return LISTED;
+        }
+    }
+
+    @RequestScoped
+    public static class Catalog {
+        public boolean has(String tenant) {
+            return !tenant.equals("nobody");
         }
     }
 

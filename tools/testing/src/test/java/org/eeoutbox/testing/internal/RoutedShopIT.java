@@ -22,9 +22,11 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.OutboxSchedule;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.SharedTransaction.Entry;
@@ -258,6 +260,31 @@ class RoutedShopIT {
         assertThat(answers).containsExactly("ack", "nack");
         assertThat(invoices(shared())).containsExactly("globex:2");
         assertThat(invoices(acme.source())).containsExactly("acme:message");
+    }
+
+    @Test
+    void theBeanHasARequestContextOnAConnectorsThread() throws Exception {
+        deploy(Map.of());
+        Consumers consumers = bean(Consumers.class);
+
+        CompletableFuture.runAsync(() -> consumers.onEvent(foreign("globex", "1", 1)), task -> new Thread(task).start())
+                .join();
+
+        assertThat(invoices(shared())).containsExactly("globex:1");
+    }
+
+    @Test
+    void aStoreWithUnfitTablesIsAFailureOfTheStoreAndNotOfTheEvent() throws Exception {
+        acme.execute("CREATE TABLE outbox_inbox (other int)");
+        deploy(Map.of());
+
+        assertThatThrownBy(() -> bean(Consumers.class).onEvent(foreign("acme", "1", 1)))
+                .isInstanceOf(OutboxStoreException.class)
+                .hasCauseInstanceOf(OutboxConfigurationException.class);
+        assertThatThrownBy(() -> bean(Stores.class).of("acme").parking().contains(UUID.randomUUID()))
+                .isInstanceOf(OutboxStoreException.class)
+                .hasCauseInstanceOf(OutboxConfigurationException.class);
+        assertThat(invoices(acme.source())).isEmpty();
     }
 
     @Test
