@@ -71,8 +71,14 @@ final class BatchDelivery implements Batches {
                 .map(Member::event)
                 .findFirst()
                 .orElse(null);
-        Route tenant = first == null ? null : routes.admit(first.owned(), first.store());
-        if (tenant == null || !tenant.admitted()) {
+        if (first == null) {
+            return true;
+        }
+        String name = first.owned().tenant();
+        boolean unplaced = routes.lastStoreOf(name) == null;
+        Route tenant = routes.admit(first.owned(), first.store());
+        // The scheduler did not know the store of a tenant's first events, and may be holding it back.
+        if (!tenant.admitted() || (unplaced && routes.lastStoreOf(name) != null)) {
             return true;
         }
         List<List<Routed>> lanes =

@@ -94,7 +94,7 @@ final class CallScheduler {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
     private final Condition watch = lock.newCondition();
-    private final Lanes lanes = new Lanes(new Readiness());
+    private final Lanes lanes = new Lanes(this::onReady);
     private final List<Source> sources = new CopyOnWriteArrayList<>();
     private final Set<Run> runs = new HashSet<>();
     private final CallThreads threads;
@@ -103,6 +103,7 @@ final class CallScheduler {
     private final TroubledStores troubled;
 
     private boolean watchdogIsIdle;
+    private boolean capacityGrew;
     private boolean stopped;
 
     CallScheduler(ConsumerSettings settings, int concurrency, WorkerThreads factory, LongSupplier nanoClock) {
@@ -144,26 +145,9 @@ final class CallScheduler {
         watchdog.start();
     }
 
-    private final class Readiness implements Lanes.Listener {
-        @Override
-        public boolean holds(Job job) {
-            boolean held = troubled.holds(job);
-            if (held) {
-                watch.signal();
-            }
-            return held;
-        }
-
-        @Override
-        public void ready(Job job) {
-            job.source.load.incrementAndGet();
-            work.signal();
-        }
-
-        @Override
-        public void withdrawn(Job job) {
-            job.source.load.decrementAndGet();
-        }
+    private void onReady(Job job) {
+        job.source.load.incrementAndGet();
+        work.signal();
     }
 
     /** Whether jobs wait for a store, so that its relay should submit no more. Does not block. */
@@ -221,7 +205,7 @@ final class CallScheduler {
         lock.lock();
         try {
             while (!stopped && !threads.areTooMany()) {
-                Job job = lanes.poll();
+                Job job = nextJob();
                 if (job != null) {
                     int idle = Math.max(0, threads.count() - runs.size() - 1);
                     JobBatch batch = JobBatch.gather(job, lanes, batches, idle);
@@ -244,6 +228,18 @@ final class CallScheduler {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Passes over the jobs that have to wait for their store. The watchdog announces the capacity that they free. */
+    private @Nullable Job nextJob() {
+        Job job = lanes.poll();
+        while (job != null && troubled.holds(job)) {
+            job.source.load.decrementAndGet();
+            capacityGrew = true;
+            watch.signal();
+            job = lanes.poll();
+        }
+        return job;
     }
 
     /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
@@ -352,6 +348,8 @@ final class CallScheduler {
                     return;
                 }
                 long now = clock.getAsLong();
+                changed |= capacityGrew;
+                capacityGrew = false;
                 for (Run run : runs) {
                     changed |= inspect(run, now);
                 }

@@ -44,6 +44,9 @@ final class Delivery {
     /** How long a row waits for another store than its own. */
     private static final Duration OTHER_STORE = Duration.ofSeconds(2);
 
+    /** A tenant's first event has found its store, which the scheduler may be holding back. */
+    private static final Attempt.Result REQUEUE = new Attempt.Waiting(0);
+
     private final String channel;
     private final Dispatcher dispatcher;
     private final Calls calls;
@@ -226,7 +229,11 @@ final class Delivery {
             if (leftOut.containsAll(remaining)) {
                 return new Done();
             }
+            boolean unplaced = store() == null;
             Route route = route();
+            if (unplaced && store() != null) {
+                return REQUEUE;
+            }
             List<Setback> failures = new ArrayList<>();
             for (String consumer : List.copyOf(remaining)) {
                 if (leftOut.contains(consumer)) {
@@ -365,8 +372,12 @@ final class Delivery {
             OutboxMessage message = copy.event().message();
             boolean local = dispatcher.isLocal(channel);
             Envelope event = ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer));
+            boolean unplaced = store() == null;
             Route route = routes.admit(routes.identify(local ? relayed(event) : event), local ? store : null);
             tenant = route.owned().tenant();
+            if (unplaced && store() != null) {
+                return REQUEUE;
+            }
             Hold hold = holds.get(consumer);
             if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, message)) {
                 throw new RetryAfterException(

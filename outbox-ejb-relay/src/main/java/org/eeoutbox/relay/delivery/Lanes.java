@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,22 +19,10 @@ final class Lanes {
     private final Map<Object, Queue<Job>> lanes = new HashMap<>();
     private final Queue<Job> ready = new ArrayDeque<>();
     private final Queue<Job> delayed = new PriorityQueue<>((one, other) -> Long.signum(one.dueAt - other.dueAt));
-    private final Listener listener;
+    private final Consumer<Job> onReady;
 
-    /** Follows which jobs are ready. */
-    interface Listener {
-
-        /** Whether it has taken the job instead, to make it ready later. */
-        boolean holds(Job job);
-
-        void ready(Job job);
-
-        /** It {@linkplain #holds holds} a job that was ready. */
-        void withdrawn(Job job);
-    }
-
-    Lanes(Listener listener) {
-        this.listener = listener;
+    Lanes(Consumer<Job> onReady) {
+        this.onReady = onReady;
     }
 
     boolean has(Object lane) {
@@ -114,21 +103,7 @@ final class Lanes {
     }
 
     void makeReady(Job job) {
-        if (!listener.holds(job)) {
-            ready.add(job);
-            listener.ready(job);
-        }
-    }
-
-    /** Offers the ready jobs to the listener again. */
-    void reconsider() {
-        for (int left = ready.size(); left > 0; left--) {
-            Job job = ready.remove();
-            if (listener.holds(job)) {
-                listener.withdrawn(job);
-            } else {
-                ready.add(job);
-            }
-        }
+        ready.add(job);
+        onReady.accept(job);
     }
 }

@@ -77,7 +77,7 @@ final class TroubledStores {
         return withHeldJobs.contains(store);
     }
 
-    /** Takes a job that would be ready, if its store is in doubt. */
+    /** Takes a job that is about to run, if its store is in doubt. */
     boolean holds(Job job) {
         Tables store = troubles.isEmpty() ? null : storeOf(job);
         Trouble trouble = store == null ? null : troubles.get(store.name());
@@ -88,16 +88,15 @@ final class TroubledStores {
         return trouble != null;
     }
 
-    /** Puts a job's store in doubt, and takes that store's ready jobs. */
+    /** Puts a job's store in doubt. */
     void doubt(Job job, long now) {
         Tables store = storeOf(job);
-        if (store != null && !troubles.containsKey(store.name())) {
-            troubles.put(store.name(), new Trouble(store, now));
-            lanes.reconsider();
+        if (store != null) {
+            troubles.computeIfAbsent(store.name(), name -> new Trouble(store, now));
         }
     }
 
-    /** Returns whether the run's end has changed which jobs are held. Call it once the run has left the collection. */
+    /** Returns whether the run was a probe. Call it once the run has left the collection. */
     boolean ended(Run run, long now) {
         if (run.job.task instanceof Trouble trouble) {
             trouble.probing = false;
@@ -107,11 +106,10 @@ final class TroubledStores {
             }
             return true;
         }
-        boolean outage = run.job.task.affinity().metOutage();
-        if (outage) {
+        if (run.job.task.affinity().metOutage()) {
             doubt(run.job, now);
         }
-        return outage;
+        return false;
     }
 
     /** Lets some held jobs ask again whether they have to wait. */
@@ -122,11 +120,15 @@ final class TroubledStores {
     private void release(Trouble trouble, Predicate<Job> which) {
         List<Job> jobs = List.copyOf(trouble.held);
         trouble.held.clear();
-        withHeldJobs.remove(trouble.store.name());
         for (Job job : jobs) {
-            if (which.test(job) || !holds(job)) {
+            if (which.test(job)) {
                 lanes.makeReady(job);
+            } else {
+                trouble.held.add(job);
             }
+        }
+        if (trouble.held.isEmpty()) {
+            withHeldJobs.remove(trouble.store.name());
         }
     }
 
