@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -21,8 +22,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -43,16 +46,40 @@ final class Nodes implements AutoCloseable {
         /** How often it has polled. */
         final AtomicInteger polls = new AtomicInteger();
 
+        private final ChannelExtension channels =
+                beans.select(ChannelExtension.class).get();
+        private final WorkerThreads threads;
+        private final Map<Store, Relay> listed = new ConcurrentHashMap<>();
+
         private Node() {
-            ChannelExtension channels = beans.select(ChannelExtension.class).get();
-            OutboxStore store = beans.select(OutboxStore.class).get();
             ClassLoader loader = Thread.currentThread().getContextClassLoader();
-            WorkerThreads threads = task -> {
+            threads = task -> {
                 Thread thread = RelayRun.daemon(task);
                 thread.setContextClassLoader(loader);
                 return thread;
             };
             engine = channels.consumers().engine(beans, threads).orElseThrow();
+            relay = start(beans.select(OutboxStore.class).get(), engine.publisher(channels.publisher(beans)));
+            engine.start();
+        }
+
+        /** Starts the relay of a listed store. */
+        void serve(Store store) {
+            store.check();
+            listed.put(store, start(store.outbox(), engine.publisher(channels.publisher(beans), store)));
+        }
+
+        /** Polls the listed stores once. The timer does not, since one of them may hang. */
+        void pollListed() {
+            listed.values().forEach(Relay::heartbeat);
+        }
+
+        void forget(Store store) {
+            listed.remove(store).stop(Duration.ZERO);
+            engine.forget(store);
+        }
+
+        private Relay start(OutboxStore store, Publisher publisher) {
             RelayListener listener = new RelayListener() {
                 @Override
                 public void looked(Set<ShardId> pending) {
@@ -64,15 +91,15 @@ final class Nodes implements AutoCloseable {
                     unavailable.add(channel);
                 }
             };
-            relay = new Relay(
+            Relay created = new Relay(
                     store,
-                    engine.publisher(channels.publisher(beans)),
+                    publisher,
                     channels.channels(),
                     channels.settings().orElseThrow().relay(),
                     new RelayRuntime(
                             threads, System::nanoTime, Math::random, channels.classifier(beans), List.of(listener)));
-            relay.start();
-            engine.start();
+            created.start();
+            return created;
         }
 
         /** Offers events as a connector does, and returns the ids of those that have been acked. */
@@ -96,6 +123,7 @@ final class Nodes implements AutoCloseable {
 
         void stop() {
             running.remove(this);
+            listed.keySet().forEach(this::forget);
             engine.stop(Duration.ZERO, () -> relay.stop(Duration.ZERO));
         }
     }
