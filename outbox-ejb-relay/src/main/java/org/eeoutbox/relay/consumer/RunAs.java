@@ -26,8 +26,11 @@ record RunAs(Tenants tenants, Requests requests, String tenant) implements Tenan
             @Override
             public <T, E extends Exception> T call(Work<T, E> work) throws E {
                 try {
-                    // An interceptor of an earlier call may have cleared the tenant.
-                    return isCurrent() ? work.run() : RunAs.this.call(work);
+                    T result = work.run();
+                    if (!isCurrent()) {
+                        throw new Left();
+                    }
+                    return result;
                 } finally {
                     renewBeans.run();
                 }

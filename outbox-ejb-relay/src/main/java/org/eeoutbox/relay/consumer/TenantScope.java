@@ -18,6 +18,15 @@ public interface TenantScope {
         T run() throws E;
     }
 
+    /** A step of a batch has left the tenant, as an interceptor does that clears it after the call. */
+    final class Left extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Left() {
+            super("The consumer has left the tenant of its batch.", null, false, false);
+        }
+    }
+
     /** For an event that has no usable tenant: no work runs. */
     static TenantScope refusing(TenantException problem) {
         return new TenantScope() {
@@ -39,7 +48,7 @@ public interface TenantScope {
         });
     }
 
-    /** The scope for the steps of a batch. Ask for it within {@link #call}, and use it only there. */
+    /** The scope for the steps of a batch. Ask for it within {@link #call}, and use it only there. It may throw {@link Left}. */
     default TenantScope steps() {
         return this;
     }

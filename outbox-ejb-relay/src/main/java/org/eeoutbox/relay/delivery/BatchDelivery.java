@@ -15,6 +15,7 @@ import org.eeoutbox.relay.consumer.ConsumerBatch;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RedactedException;
 
@@ -161,10 +162,16 @@ final class BatchDelivery implements Batches {
         };
     }
 
+    private static boolean isCausedBy(Throwable failure, Class<?> type) {
+        return Causes.of(failure).map(RedactedException::original).anyMatch(type::isInstance);
+    }
+
     /** Names only classes. An event that is at fault fails again alone, and is then logged in full. */
     private void report(String consumer, int events, Throwable cause) {
-        if (Causes.of(cause).map(RedactedException::original).anyMatch(SharedTransaction.Suspended.class::isInstance)) {
+        if (isCausedBy(cause, SharedTransaction.Suspended.class)) {
             exclude(consumer, "its method does not join the caller's transaction");
+        } else if (isCausedBy(cause, TenantScope.Left.class)) {
+            exclude(consumer, "it or one of its interceptors does not restore the tenant");
         } else if (Blame.isDeadlock(cause)) {
             size.pause();
             ConsumerLog.BATCH_DEADLOCK.limited(limiter, "", null, consumer, channel, settings.key("concurrency"));

@@ -7,7 +7,6 @@ import java.sql.SQLTransientConnectionException;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
@@ -37,11 +36,6 @@ final class Blame {
                 .anyMatch(cause -> cause instanceof OutboxStoreException
                         || cause instanceof RegistryUnavailableException
                         || isDiskFull(cause));
-    }
-
-    /** Such as a listed store's outdated tables, which the inbox finds at its first use. */
-    static boolean isMisconfiguration(Throwable failure) {
-        return causes(failure).anyMatch(OutboxConfigurationException.class::isInstance);
     }
 
     /** Also a serialization failure, which MariaDB and MySQL do not tell apart. */

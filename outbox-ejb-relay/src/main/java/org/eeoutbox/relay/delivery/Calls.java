@@ -83,7 +83,7 @@ final class Calls {
     /** A consumer may have hidden the cause of its failure, so the data source of its tenant is probed. */
     private Failure blame(Failure failure, Route route) {
         boolean stopped = stopping.getAsBoolean();
-        if (Blame.isExcused(failure.cause()) || (!stopped && !route.store().explains(failure.cause()))) {
+        if (Blame.isExcused(failure.cause()) || (!stopped && route.store().isUsable())) {
             return failure;
         }
         return new Failure(

@@ -62,8 +62,7 @@ final class Routes {
                 tenancy == null
                         ? support::isDatabaseAvailable
                         : tenancy.stores().defaultStore()::isAvailable,
-                () -> true,
-                () -> {});
+                () -> true);
     }
 
     boolean hasTenants() {
@@ -83,8 +82,7 @@ final class Routes {
                 store.name(),
                 store::parking,
                 store::isAvailable,
-                () -> requireNonNull(tenancy).stores().listed().contains(store),
-                store::check);
+                () -> requireNonNull(tenancy).stores().listed().contains(store));
     }
 
     /** Does not block. */

@@ -33,8 +33,8 @@ class TroubledStoresTest {
     private volatile boolean listed = true;
     private volatile Runnable probing = () -> {};
 
-    private final Tables acme = new Tables("acme", () -> null, this::probe, () -> listed, () -> {});
-    private final Tables globex = new Tables("globex", () -> null, () -> true, () -> true, () -> {});
+    private final Tables acme = new Tables("acme", () -> null, this::probe, () -> listed);
+    private final Tables globex = new Tables("globex", () -> null, () -> true, () -> true);
     private final CallScheduler scheduler = new CallScheduler(
             new ConsumerSettings(
                     "orders", UnknownTypes.AUTO, OnFailure.RETRY, OptionalInt.of(1), SLOW, 2, Optional.empty()),
