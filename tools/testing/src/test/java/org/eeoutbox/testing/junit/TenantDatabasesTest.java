@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
             "outbox.attempts.min-delay=1ms",
             "outbox.attempts.max-delay=20ms",
-            "outbox.attempts.max=10000",
+            "outbox.attempts.max=1000",
             "outbox.consumer.parking.on-failure=quarantine",
             "outbox.consumer.parking.slow-after=200ms",
             "outbox.consumer.parking.spare-threads=2",
@@ -107,7 +107,8 @@ class TenantDatabasesTest {
         IntStream.range(0, 6).forEach(number -> KNOWN.add("acme-" + number));
         return IntStream.range(0, 12)
                 .boxed()
-                .flatMap(number -> Stream.of(paid("acme-" + number % 6, "n" + number, 1), paid("globex", "n" + number, 1)))
+                .flatMap(number ->
+                        Stream.of(paid("acme-" + number % 6, "n" + number, 1), paid("globex", "n" + number, 1)))
                 .toList();
     }
 
@@ -217,7 +218,9 @@ class TenantDatabasesTest {
             KNOWN.add("initech");
             STORES.put("initech", initech.source());
             List<String> acked = node.receive("skipping", List.of(paid("initech", "a", 1), paid("globex", "a", 1)));
-            eventually().until(() -> Collections.frequency(TenantShop.ASKED, "initech") > 2);
+            eventually().until(() -> Collections.frequency(TenantShop.ASKED, "initech") >= 2);
+            // The channel has one thread, so the call has failed before this one begins.
+            deliver("skipping", paid("globex", "b", 1));
             assertThat(acked).isEmpty();
 
             initech.execute("DROP TABLE outbox_schema");

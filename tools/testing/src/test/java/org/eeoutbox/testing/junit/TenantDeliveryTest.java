@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
             "outbox.attempts.min-delay=1ms",
             "outbox.attempts.max-delay=20ms",
-            "outbox.attempts.max=10000",
+            "outbox.attempts.max=1000",
             "outbox.consumer.payments.concurrency=1",
             "outbox.consumer.parking.on-failure=quarantine",
             "outbox.inbox.parking.order=reject",
@@ -244,15 +244,24 @@ class TenantDeliveryTest {
 
     @Test
     void interleavedTenantsFormBatchesOfTheirOwn() {
-        List<Envelope> events = Stream.of("a", "logout", "c", "d")
+        List<Envelope> events = Stream.of("a", "b", "c", "d")
                 .flatMap(aggregate -> Stream.of(paid("acme", aggregate, 1), paid("globex", aggregate, 1)))
                 .toList();
 
         awaitAcks(nodes.start().receive("batched", events), 8);
 
         assertThat(Ledger.transactions())
-                .containsExactly(
-                        "acme:a1 acme:logout1 acme:c1 acme:d1", "globex:a1 globex:logout1 globex:c1 globex:d1");
+                .containsExactly("acme:a1 acme:b1 acme:c1 acme:d1", "globex:a1 globex:b1 globex:c1 globex:d1");
+    }
+
+    @Test
+    void aConsumerWhoseInterceptorClearsTheTenantGetsNoBatches() {
+        Nodes.Node node = nodes.start();
+        awaitAcks(node.receive("batched", List.of(paid("acme", "logout", 1), paid("acme", "a", 1))), 2);
+        awaitAcks(node.receive("batched", List.of(paid("acme", "b", 1), paid("acme", "c", 1))), 2);
+
+        assertThat(Ledger.transactions()).containsExactly("acme:logout1", "acme:a1", "acme:b1", "acme:c1");
+        assertThat(TenantShop.TRIED).allMatch(effect -> effect.startsWith("acme:"));
     }
 
     @Test
