@@ -25,6 +25,7 @@ import picocli.CommandLine.TypeConversionException;
         description = "Inspect and repair the events of an outbox, and manage its tables.",
         synopsisSubcommandLabel = "COMMAND",
         usageHelpAutoWidth = true,
+        versionProvider = Version.class,
         subcommands = {
             StatusCommand.class,
             DoctorCommand.class,
@@ -69,6 +70,9 @@ public final class Outboxctl {
             scope = ScopeType.INHERIT,
             description = "Show this help.")
     private boolean help;
+
+    @Option(names = "--version", versionHelp = true, description = "Show the version of outboxctl.")
+    private boolean version;
 
     private final Map<String, String> environment;
 

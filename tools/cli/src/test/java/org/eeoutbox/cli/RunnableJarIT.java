@@ -39,6 +39,17 @@ class RunnableJarIT {
     }
 
     @Test
+    void printsTheVersionOfItsManifest() throws IOException {
+        Answer answer = run("--version");
+        try (JarFile jar = new JarFile(directory.resolve("outboxctl.jar").toFile())) {
+            assertThat(answer.out().strip())
+                    .isEqualTo(
+                            "outboxctl " + jar.getManifest().getMainAttributes().getValue("Implementation-Version"));
+        }
+        assertThat(answer.exitCode()).isZero();
+    }
+
+    @Test
     void namesTheDriverThatItLacks() {
         Answer answer = run("find", "--url", "mysql://127.0.0.1/shop");
         assertThat(answer.exitCode()).isEqualTo(2);
