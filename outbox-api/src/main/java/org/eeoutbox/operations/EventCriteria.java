@@ -19,6 +19,7 @@ public final class EventCriteria {
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
     private final EventState state;
+    private final String tenant;
     private final String channel;
     private final String aggregateType;
     private final String aggregateId;
@@ -31,6 +32,7 @@ public final class EventCriteria {
 
     private EventCriteria(Parts parts) {
         state = parts.state;
+        tenant = parts.tenant;
         channel = parts.channel;
         aggregateType = parts.aggregateType;
         aggregateId = parts.aggregateId;
@@ -51,6 +53,20 @@ public final class EventCriteria {
     public static EventCriteria in(EventState state) {
         Parts parts = new Parts();
         parts.state = requireNonNull(state, "state");
+        return new EventCriteria(parts);
+    }
+
+    /**
+     * Only events of a {@linkplain org.eeoutbox.spi.Tenants tenant}: those whose stored aggregate id begins with its name,
+     * as in {@code acme/42}.
+     *
+     * @param tenant its name
+     * @return narrower criteria
+     * @throws OutboxOperationException if no tenant can have that name
+     */
+    public EventCriteria tenant(String tenant) {
+        Parts parts = parts();
+        parts.tenant = Texts.tenant(tenant);
         return new EventCriteria(parts);
     }
 
@@ -83,7 +99,8 @@ public final class EventCriteria {
     /**
      * Only events about things with an id.
      *
-     * @param aggregateId the aggregate's id
+     * @param aggregateId the aggregate's id; together with a {@link #tenant(String)} as the application gives it, and
+     *     otherwise as it is stored
      * @return narrower criteria
      * @throws OutboxOperationException if it is too long or has characters that databases refuse
      */
@@ -187,6 +204,15 @@ public final class EventCriteria {
     }
 
     /**
+     * The tenant.
+     *
+     * @return empty for any, or none
+     */
+    public Optional<String> tenant() {
+        return Optional.ofNullable(tenant);
+    }
+
+    /**
      * The channel.
      *
      * @return empty for any
@@ -270,6 +296,7 @@ public final class EventCriteria {
     private Parts parts() {
         Parts parts = new Parts();
         parts.state = state;
+        parts.tenant = tenant;
         parts.channel = channel;
         parts.aggregateType = aggregateType;
         parts.aggregateId = aggregateId;
@@ -284,6 +311,7 @@ public final class EventCriteria {
 
     private static final class Parts {
         private EventState state;
+        private String tenant;
         private String channel;
         private String aggregateType;
         private String aggregateId;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
+import org.eeoutbox.internal.tenant.TenantNames;
 
 /**
  * All about one event but what it carries.
@@ -20,6 +21,7 @@ import java.util.UUID;
  * @param since when it was published, given up or, after that, repaired; {@code occurredAt} in the other states
  * @param waiting why and until when it waits; empty in the other states
  * @param failure its last failure; empty if there was none, or if it is pending or published
+ * @param tenant the {@linkplain org.eeoutbox.spi.Tenants tenant} with which it is stored; empty if it has none
  */
 public record EventInfo(
         UUID id,
@@ -32,7 +34,62 @@ public record EventInfo(
         Instant occurredAt,
         Instant since,
         Optional<Waiting> waiting,
-        Optional<Failure> failure) {
+        Optional<Failure> failure,
+        Optional<String> tenant) {
+
+    /**
+     * An event without a tenant.
+     *
+     * @param id its id
+     * @param state where it is
+     * @param aggregate its aggregate and channel
+     * @param type its type
+     * @param version the version of its payload's schema
+     * @param sequence empty for an unordered event
+     * @param payloadBytes empty for a tombstone
+     * @param occurredAt when it was fired
+     * @param since since when it is in its state
+     * @param waiting why it waits, if it does
+     * @param failure its last failure, if any
+     */
+    public EventInfo(
+            UUID id,
+            EventState state,
+            AggregateKey aggregate,
+            String type,
+            int version,
+            OptionalLong sequence,
+            OptionalInt payloadBytes,
+            Instant occurredAt,
+            Instant since,
+            Optional<Waiting> waiting,
+            Optional<Failure> failure) {
+        this(
+                id,
+                state,
+                aggregate,
+                type,
+                version,
+                sequence,
+                payloadBytes,
+                occurredAt,
+                since,
+                waiting,
+                failure,
+                Optional.empty());
+    }
+
+    /**
+     * The aggregate's id as the application gave it. {@link #aggregate} has the stored form, which includes the tenant.
+     *
+     * @return such as {@code 42} for {@code acme/42}
+     */
+    public String plainAggregateId() {
+        return tenant.map(TenantNames::prefix)
+                .filter(aggregate.id()::startsWith)
+                .map(prefix -> aggregate.id().substring(prefix.length()))
+                .orElse(aggregate.id());
+    }
 
     /**
      * Distinguishes an error from a progress report. While an event waits for a slow call to end, or for a deployment that

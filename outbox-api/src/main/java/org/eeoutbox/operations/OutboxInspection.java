@@ -3,6 +3,7 @@ package org.eeoutbox.operations;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>{@link #reveal} needs the role {@value OutboxOperations#ROLE}. The other methods also accept {@value #VIEWER_ROLE}
  * and never read payloads or headers. No method locks events, so one that moves during a call may be missed or counted
- * twice. Transactions and exceptions are as in {@link OutboxOperations}.
+ * twice. Transactions, exceptions and the choice of store and tenant are as in {@link OutboxOperations}.
  */
 @NullMarked
 public interface OutboxInspection {
@@ -26,6 +27,27 @@ public interface OutboxInspection {
 
     /** The largest page size. */
     int MAX_PAGE = 1_000;
+
+    /**
+     * Lists the stores, without reaching any of them.
+     *
+     * @return the same as {@link OutboxOperations#stores}
+     */
+    default List<String> stores() {
+        return List.of(Tenants.DEFAULT_STORE);
+    }
+
+    /**
+     * Chooses a store, as {@link OutboxOperations#store} does.
+     *
+     * @param name one of {@link #stores}
+     * @return the inspection of that store alone
+     * @throws org.eeoutbox.OutboxOperationException if there is no such store
+     */
+    default OutboxInspection store(String name) {
+        Texts.requireDefaultStore(name);
+        return this;
+    }
 
     /**
      * Reports each channel's state and backlog. The cost grows with neither backlog nor history.

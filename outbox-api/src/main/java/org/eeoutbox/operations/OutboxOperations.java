@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.eeoutbox.spi.Tenants;
 
 /**
  * Looks at events and decides about those that the relay has given up, or tries in vain. A CDI bean; every call
@@ -15,6 +16,15 @@ import java.util.function.Consumer;
  * for {@code outbox.relay.max-hold}. Every call that means to change something leaves one row in {@code outbox_audit},
  * also if it comes too late and changes nothing; one of many events leaves a row for each event that it changes, a
  * replay for each of its transactions.
+ *
+ * <p>With a {@link Tenants} bean, a call works in the store of the tenant that its criteria or key name. If they name none,
+ * it works in the current tenant's store, and a key means the current tenant's aggregate, as it does when an event is fired.
+ * Without a current tenant it works in the default store. Criteria match all tenants of the store unless they name one.
+ *
+ * <pre>{@code
+ * operations.erase(AggregateKey.ofTenant("acme", "orders", "order", "42"), false, Intent.because("OPS-17"));
+ * operations.store("eu").pause("orders", Intent.because("OPS-18"));
+ * }</pre>
  *
  * <p>All methods throw {@link org.eeoutbox.OutboxRoleRequiredException} if the caller lacks the role,
  * {@link org.eeoutbox.OutboxOperationException} if they are asked for something that cannot be, and
@@ -28,6 +38,39 @@ public interface OutboxOperations {
 
     /** The most events of one page. */
     int MAX_PAGE = 10_000;
+
+    /**
+     * Lists the stores, without reaching any of them. Also accepts {@value OutboxInspection#VIEWER_ROLE}.
+     *
+     * @return {@value Tenants#DEFAULT_STORE}, and then the names in {@link Tenants#stores}, sorted
+     */
+    default List<String> stores() {
+        return List.of(Tenants.DEFAULT_STORE);
+    }
+
+    /**
+     * Names the store of a tenant's new events. Also accepts {@value OutboxInspection#VIEWER_ROLE}.
+     *
+     * @param tenant the tenant's name
+     * @return one of {@link #stores}
+     * @throws org.eeoutbox.OutboxOperationException if that store is not listed
+     */
+    default String storeOf(String tenant) {
+        return Tenants.DEFAULT_STORE;
+    }
+
+    /**
+     * Chooses a store. The result checks the roles at each call, and writes to that store's audit. It ignores the current
+     * tenant, so a key without a tenant means events that were stored without one.
+     *
+     * @param name one of {@link #stores}
+     * @return thread-safe operations on that store alone
+     * @throws org.eeoutbox.OutboxOperationException if there is no such store
+     */
+    default OutboxOperations store(String name) {
+        Texts.requireDefaultStore(name);
+        return this;
+    }
 
     /**
      * Lists events.
@@ -71,6 +114,7 @@ public interface OutboxOperations {
      * Puts other content into an event that was given up or is tried again, which stays where it is; or into the first
      * pending one of its aggregate, which leaves at once. On a paused channel, any unpublished event can be repaired.
      * Whether consumers understand the new content is not checked.
+     * The event keeps its tenant, and headers that name another one are rejected.
      *
      * @param id the event
      * @param repair what to replace
@@ -145,6 +189,9 @@ public interface OutboxOperations {
      * audit and in other events' errors, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
      * sent, or that an external reader finds in the WAL, may still arrive. Does the same on the channels
      * {@code <channel>@<consumer>}, which hold the events that are parked for this channel's consumers.
+     *
+     * <p>Erases the aggregate of one tenant only. If the key means no tenant while tenants have an aggregate with its type and
+     * id, the result names them and is not done.
      *
      * <p>Works in short transactions. After a failure, call it again: the aggregate may be blocked until then. If the
      * aggregate returns, it restarts at sequence 1, unless counter expiry or a restart of sequences has been used. The

@@ -97,4 +97,14 @@ public final class TenantNames {
                         ? encoded
                         : "~" + UUID.nameUUIDFromBytes(tenant.getBytes(UTF_8)));
     }
+
+    /** The tenant whose prefix a stored id has. An id that was stored without a tenant, such as {@code 2026/17}, may have one too. */
+    public static Optional<String> tenantIn(String storedId) {
+        int slash = storedId.indexOf('/');
+        if (slash < 0 || slash == storedId.length() - 1) {
+            return Optional.empty();
+        }
+        return Optional.of(storedId.substring(0, slash).replace("%2F", "/").replace("%25", "%"))
+                .filter(tenant -> whyInvalid(tenant).isEmpty() && storedId.startsWith(prefix(tenant)));
+    }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
@@ -14,10 +15,10 @@ final class AggregateActions {
 
     private AggregateActions() {}
 
-    static Decision release(Session session, AggregateKey aggregate) throws SQLException {
+    static Decision release(Session session, AggregateKey aggregate, Tenancy tenancy) throws SQLException {
         Optional<UUID> block = Blocks.lock(session, aggregate);
         if (block.isEmpty()) {
-            return standsAtNothing(aggregate);
+            return standsAtNothing(session, aggregate, tenancy);
         }
         UUID id = block.get();
         Optional<Row> row = Finder.live(session.sql(), id);
@@ -46,10 +47,10 @@ final class AggregateActions {
                 : done(aggregate, id, "Event " + id + " will be retried " + soon + ", followed by its successors.");
     }
 
-    static Decision skip(Session session, AggregateKey aggregate, UUID event) throws SQLException {
+    static Decision skip(Session session, AggregateKey aggregate, UUID event, Tenancy tenancy) throws SQLException {
         Optional<UUID> block = Blocks.lock(session, aggregate);
         if (block.isEmpty()) {
-            return standsAtNothing(aggregate);
+            return standsAtNothing(session, aggregate, tenancy);
         }
         UUID id = block.get();
         if (!id.equals(event)) {
@@ -68,7 +69,16 @@ final class AggregateActions {
                 .skipping(copy);
     }
 
-    private static Decision standsAtNothing(AggregateKey aggregate) {
+    private static Decision standsAtNothing(Session session, AggregateKey aggregate, Tenancy tenancy)
+            throws SQLException {
+        NavigableSet<String> owners = Tenancy.owners(session.sql(), "outbox_blocked", aggregate);
+        if (!owners.isEmpty() && tenancy.isInUse(session.sql())) {
+            return notDone(
+                    aggregate,
+                    null,
+                    "The aggregate " + aggregate + " is not blocked. Name its tenant if you mean one of "
+                            + Tenancy.list(owners) + ".");
+        }
         return notDone(
                 aggregate,
                 null,

@@ -30,6 +30,7 @@ final class AggregateEraser {
     private final Audit audit;
     private final Intent intent;
     private final AggregateKey aggregate;
+    private final ErasedId id;
     private final AggregateRows own;
     private DetachedHistory detached = DetachedHistory.ABSENT;
 
@@ -38,24 +39,35 @@ final class AggregateEraser {
 
     private final Map<String, Long> erased = new TreeMap<>();
 
-    AggregateEraser(Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate) {
+    AggregateEraser(Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate, ErasedId id) {
         this.transactions = transactions;
         this.audit = audit;
         this.intent = intent;
         this.aggregate = aggregate;
-        this.own = new AggregateRows(aggregate);
+        this.id = id;
+        this.own = new AggregateRows(aggregate, id.plain());
     }
 
     Erasure run(boolean includeUnpublished) {
         EraserRole.require(transactions);
         detached = DetachedHistory.find(transactions);
-        String elsewhere = findChannels();
+        String otherChannels = findChannels();
+        Map<String, Long> found = count();
+        boolean hasRows = !found.isEmpty();
+        List<AggregateKey> keys =
+                channels.stream().map(AggregateRows::aggregate).toList();
+        Namesakes namesakes = step(session -> Namesakes.find(session.sql(), id, keys, hasRows));
+        String elsewhere = otherChannels + namesakes.advice();
+        boolean tenantOmitted = !namesakes.tenants().isEmpty();
+        if (tenantOmitted && !hasRows) {
+            return refuse("Nothing was erased, because no tenant was named." + elsewhere, found);
+        }
         Mentions mentions = new Mentions(
                 transactions,
                 aggregate,
-                channels.stream().map(rows -> rows.aggregate().channel()).toList());
-        Map<String, Long> found = count();
-        boolean hasRows = !found.isEmpty();
+                id.plain(),
+                keys.stream().map(AggregateKey::channel).toList(),
+                new Redaction(id, tenantOmitted || id.tenant().isPresent()));
         mentions.count().forEach((name, count) -> found.merge(name, count, Long::sum));
         boolean reachesAll = detached != DetachedHistory.FORBIDDEN;
         if (found.isEmpty() && reachesAll) {
@@ -69,15 +81,22 @@ final class AggregateEraser {
         }
         boolean floorInUse = isFloorInUse();
         String result = hasRows ? "The aggregate is erased." : ONLY_MENTIONS;
-        String success = (reachesAll ? result : DetachedHistory.incomplete(transactions.names()))
+        if (!reachesAll) {
+            result = DetachedHistory.incomplete(transactions.names());
+        } else if (tenantOmitted) {
+            result = "Only the rows without a tenant are erased.";
+        }
+        String success = result
                 + (floorInUse || count(own, AggregateRows.COUNTER) == 0
                         ? ""
                         : " If it returns, its sequence restarts at 1, so erase it in its consumers' databases too.")
                 + elsewhere;
-        if (intent.dryRun()) {
-            return new Erasure(reachesAll, success, found);
-        }
-        record("Erasure started. Rows found: " + found);
+        Erasure expected = new Erasure(reachesAll && !tenantOmitted, success, found);
+        return intent.dryRun() ? expected : carryOut(expected, mentions, includeUnpublished, floorInUse);
+    }
+
+    private Erasure carryOut(Erasure expected, Mentions mentions, boolean includeUnpublished, boolean floorInUse) {
+        record("Erasure started. Rows found: " + expected.rows());
         try {
             for (AggregateRows rows : channels) {
                 erase(rows, includeUnpublished, floorInUse);
@@ -86,10 +105,10 @@ final class AggregateEraser {
             mentions.redact().forEach((name, count) -> erased.merge(name, count, Long::sum));
             boolean done = count().isEmpty() && mentions.count().isEmpty();
             String explanation = done
-                    ? success
+                    ? expected.explanation()
                     : "The erasure is incomplete: the aggregate got new data meanwhile. Stop firing its events and erase it again.";
             record(explanation + " Rows: " + erased);
-            return new Erasure(done && reachesAll, explanation, erased);
+            return new Erasure(done && expected.done(), explanation, erased);
         } catch (OutboxStoreException e) {
             throw new OutboxStoreException(
                     "The erasure is incomplete, and the aggregate may be blocked until you run it again. "
@@ -109,7 +128,8 @@ final class AggregateEraser {
             if (name.equals(aggregate.channel())) {
                 continue;
             }
-            AggregateRows rows = new AggregateRows(new AggregateKey(name, aggregate.type(), aggregate.id()));
+            AggregateRows rows =
+                    new AggregateRows(new AggregateKey(name, aggregate.type(), aggregate.id()), id.plain());
             if (ParkingChannel.parse(name).orElseThrow().isOf(aggregate.channel())) {
                 channels.add(rows);
             } else if (count(rows, AggregateRows.COUNTER) > 0

@@ -51,9 +51,14 @@ final class AggregateRows {
     private final Pattern mention;
 
     AggregateRows(AggregateKey aggregate) {
+        this(aggregate, aggregate.id());
+    }
+
+    /** {@code plainId} lacks the tenant, if the aggregate has one. */
+    AggregateRows(AggregateKey aggregate, String plainId) {
         this.aggregate = aggregate;
         this.mention = Pattern.compile(
-                "(?<!\\p{Alnum})" + Pattern.quote(aggregate.id()) + "(?!\\p{Alnum})",
+                "(?<!\\p{Alnum})(?:" + Pattern.quote(aggregate.id()) + "|" + Pattern.quote(plainId) + ")(?!\\p{Alnum})",
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 

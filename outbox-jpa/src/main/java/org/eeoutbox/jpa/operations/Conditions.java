@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.operations.EventCriteria;
 
 /** The condition of a statement, from fixed texts and parameters only. */
@@ -13,10 +14,15 @@ final class Conditions {
 
     static Conditions of(EventCriteria criteria) {
         String since = "e." + Place.of(criteria.state()).since();
+        Optional<String> storedId = criteria.aggregateId()
+                .map(id -> criteria.tenant()
+                        .map(tenant -> TenantNames.qualify(tenant, id))
+                        .orElse(id));
         return new Conditions()
+                .and(Tenancy.ID_MATCHES, criteria.tenant().map(Tenancy::idsOf))
                 .and("e.channel = ?", criteria.channel())
                 .and("e.aggregatetype = ?", criteria.aggregateType())
-                .and("e.aggregateid = ?", criteria.aggregateId())
+                .and("e.aggregateid = ?", storedId)
                 .and("e.type = ?", criteria.type())
                 .and("e.id = ?", criteria.id())
                 .and("e.error_kind = ?", criteria.errorKind())

@@ -1,13 +1,12 @@
 package org.eeoutbox.jpa.operations;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.jpa.operations.StoreAccess.Subject;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerInfo;
@@ -22,50 +21,68 @@ import org.jspecify.annotations.NullMarked;
 /** The inspection for viewers and operators. Suspends the caller's transaction, like {@link GuardedOperations}. */
 @NullMarked
 @ApplicationScoped
-@Transactional(Transactional.TxType.NOT_SUPPORTED)
 public class GuardedInspection implements OutboxInspection {
 
     @Inject
-    private OperationsDatabase database;
+    private Stores stores;
 
     @Inject
-    @Any
-    private Instance<Object> beans;
+    private OperatorContext context;
+
+    /** Present in the result of {@link #store}, which is no bean and gets no injection. */
+    private final Optional<StoreAccess> chosen;
 
     /** For CDI. */
-    protected GuardedInspection() {}
+    protected GuardedInspection() {
+        chosen = Optional.empty();
+    }
 
-    private OutboxInspection asViewer() {
-        return database.inspectAs(RoleCheck.viewer(beans));
+    GuardedInspection(StoreAccess access) {
+        chosen = Optional.of(access);
+    }
+
+    private StoreAccess access() {
+        return chosen.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+    }
+
+    @Override
+    public List<String> stores() {
+        return access().names();
+    }
+
+    @Override
+    public OutboxInspection store(String name) {
+        return new GuardedInspection(access().choose(name));
     }
 
     @Override
     public Overview overview() {
-        return asViewer().overview();
+        return access().asViewer(Subject.NONE, in -> in.inspection().overview());
     }
 
     @Override
     public List<QuarantineCause> quarantineCauses() {
-        return asViewer().quarantineCauses();
+        return access().asViewer(Subject.NONE, in -> in.inspection().quarantineCauses());
     }
 
     @Override
     public Timeline timeline(AggregateKey aggregate, int limit, Optional<String> from) {
-        return asViewer().timeline(aggregate, limit, from);
+        return access().asViewer(
+                        Subject.of(aggregate), in -> in.inspection().timeline(in.stored(aggregate), limit, from));
     }
 
     @Override
     public List<ConsumerInfo> consumers() {
-        return asViewer().consumers();
+        return access().asViewer(Subject.NONE, in -> in.inspection().consumers());
     }
 
     @Override
     public Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from) {
-        return asViewer().audit(event, limit, from);
+        return access().asViewer(Subject.NONE, in -> in.inspection().audit(event, limit, from));
     }
 
     @Override
     public Optional<EventContent> reveal(UUID id, String reason) {
-        return database.inspectAs(RoleCheck.operator(beans)).reveal(id, reason);
+        return access().asOperator(Subject.NONE, in -> in.inspection().reveal(id, reason));
     }
 }

@@ -1,14 +1,13 @@
 package org.eeoutbox.jpa.operations;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.jpa.operations.StoreAccess.Subject;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
@@ -27,109 +26,129 @@ import org.eeoutbox.operations.Repair;
  * of the application's data source would else belong to it.
  */
 @ApplicationScoped
-@Transactional(Transactional.TxType.NOT_SUPPORTED)
 public class GuardedOperations implements OutboxOperations {
 
     @Inject
-    private OperationsDatabase database;
+    private Stores stores;
 
     @Inject
-    @Any
-    private Instance<Object> beans;
+    private OperatorContext context;
+
+    /** Present in the result of {@link #store}, which is no bean and gets no injection. */
+    private final Optional<StoreAccess> chosen;
 
     /** For CDI. */
-    protected GuardedOperations() {}
-
-    private OutboxOperations asCaller() {
-        return database.as(RoleCheck.operator(beans));
+    protected GuardedOperations() {
+        chosen = Optional.empty();
     }
 
-    private OutboxOperations asViewer() {
-        return database.as(RoleCheck.viewer(beans));
+    GuardedOperations(StoreAccess access) {
+        chosen = Optional.of(access);
+    }
+
+    private StoreAccess access() {
+        return chosen.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+    }
+
+    @Override
+    public List<String> stores() {
+        return access().names();
+    }
+
+    @Override
+    public OutboxOperations store(String name) {
+        return new GuardedOperations(access().choose(name));
+    }
+
+    @Override
+    public String storeOf(String tenant) {
+        return access().storeOf(tenant);
     }
 
     @Override
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
-        return asViewer().find(criteria, limit, from);
+        return access().asViewer(Subject.of(criteria), in -> in.operations().find(criteria, limit, from));
     }
 
     @Override
     public Optional<EventDetails> show(UUID id) {
-        return asViewer().show(id);
+        return access().asViewer(Subject.NONE, in -> in.operations().show(id));
     }
 
     @Override
     public List<ParkedEvent> parked(String id) {
-        return asViewer().parked(id);
+        return access().asViewer(Subject.NONE, in -> in.operations().parked(id));
     }
 
     @Override
     public Optional<EventContent> content(UUID id) {
-        return asCaller().content(id);
+        return access().asOperator(Subject.NONE, in -> in.operations().content(id));
     }
 
     @Override
     public Outcome repair(UUID id, Repair repair, Intent intent) {
-        return asCaller().repair(id, repair, intent);
+        return access().change(Subject.NONE, in -> in.operations().repair(id, repair, intent));
     }
 
     @Override
     public Outcome republish(UUID id, Intent intent) {
-        return asCaller().republish(id, intent);
+        return access().change(Subject.NONE, in -> in.operations().republish(id, intent));
     }
 
     @Override
     public Outcome discard(UUID id, Intent intent) {
-        return asCaller().discard(id, intent);
+        return access().change(Subject.NONE, in -> in.operations().discard(id, intent));
     }
 
     @Override
     public Outcome release(AggregateKey aggregate, Intent intent) {
-        return asCaller().release(aggregate, intent);
+        return access().change(Subject.of(aggregate), in -> in.operations().release(in.stored(aggregate), intent));
     }
 
     @Override
     public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
-        return asCaller().skip(aggregate, event, intent);
+        return access().change(Subject.of(aggregate), in -> in.operations().skip(in.stored(aggregate), event, intent));
     }
 
     @Override
     public BulkOutcome republish(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return asCaller().republish(criteria, intent, progress);
+        return access().change(Subject.of(criteria), in -> in.operations().republish(criteria, intent, progress));
     }
 
     @Override
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return asCaller().discard(criteria, intent, progress);
+        return access().change(Subject.of(criteria), in -> in.operations().discard(criteria, intent, progress));
     }
 
     @Override
     public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
-        return asCaller().erase(aggregate, includeUnpublished, intent);
+        return access().change(
+                        Subject.of(aggregate),
+                        in -> in.operations().erase(in.stored(aggregate), includeUnpublished, intent));
     }
 
     @Override
     public Erasure erase(UUID id, Intent intent) {
-        return asCaller().erase(id, intent);
+        return access().change(Subject.NONE, in -> in.operations().erase(id, intent));
     }
 
     @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return asCaller().replay(criteria, intent, progress);
+        return access().change(Subject.of(criteria), in -> in.operations().replay(criteria, intent, progress));
     }
 
     @Override
     public Outcome pause(String channel, Intent intent) {
-        return asCaller().pause(channel, intent);
+        return access().change(Subject.NONE, in -> in.operations().pause(channel, intent));
     }
 
     @Override
     public Outcome resume(String channel, Intent intent) {
-        return asCaller().resume(channel, intent);
+        return access().change(Subject.NONE, in -> in.operations().resume(channel, intent));
     }
 
     @Override
     public Outcome restartSequences(Intent intent) {
-        return asCaller().restartSequences(intent);
+        return access().asOperator(Subject.NONE, in -> in.operations().restartSequences(intent));
     }
 }

@@ -27,10 +27,12 @@ final class JdbcOperations implements OutboxOperations {
 
     private final Transactions transactions;
     private final Audit audit;
+    private final Tenancy tenancy;
 
-    JdbcOperations(Transactions transactions, Audit audit) {
+    JdbcOperations(Transactions transactions, Audit audit, Tenancy tenancy) {
         this.transactions = transactions;
         this.audit = audit;
+        this.tenancy = tenancy;
     }
 
     @Override
@@ -71,7 +73,7 @@ final class JdbcOperations implements OutboxOperations {
 
     @Override
     public Outcome repair(UUID id, Repair repair, Intent intent) {
-        return decide("repair", "event " + id, intent, session -> EventActions.repair(session, id, repair));
+        return decide("repair", "event " + id, intent, session -> EventActions.repair(session, id, repair, tenancy));
     }
 
     @Override
@@ -90,7 +92,7 @@ final class JdbcOperations implements OutboxOperations {
                 "release",
                 storable(aggregate).toString(),
                 intent,
-                session -> AggregateActions.release(session, aggregate));
+                session -> AggregateActions.release(session, aggregate, tenancy));
     }
 
     @Override
@@ -99,7 +101,7 @@ final class JdbcOperations implements OutboxOperations {
                 "skip",
                 storable(aggregate).toString(),
                 intent,
-                session -> AggregateActions.skip(session, aggregate, event));
+                session -> AggregateActions.skip(session, aggregate, event, tenancy));
     }
 
     private static AggregateKey storable(AggregateKey aggregate) {
@@ -130,7 +132,10 @@ final class JdbcOperations implements OutboxOperations {
 
     @Override
     public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
-        return new AggregateEraser(transactions, audit, intent, storable(aggregate)).run(includeUnpublished);
+        storable(aggregate);
+        ErasedId id =
+                transactions.run("erase the aggregate", session -> ErasedId.of(session.sql(), tenancy, aggregate.id()));
+        return new AggregateEraser(transactions, audit, intent, aggregate, id).run(includeUnpublished);
     }
 
     @Override

@@ -26,40 +26,46 @@ import org.jspecify.annotations.Nullable;
 final class Mentions {
 
     private static final int PAGE = 100;
-    private static final String OF_OTHERS = "aggregateid <> ?";
+    private static final String OF_OTHERS = "aggregateid NOT IN (?, ?)";
 
     /** The columns of a table that hold free text; {@code name} is its key in the counts. */
     private record Source(String name, String table, List<String> columns, String condition, List<String> parameters) {}
 
-    private record Row(UUID id, List<@Nullable String> texts) {}
+    private record Row(UUID id, @Nullable String aggregateId, List<@Nullable String> texts) {}
 
     private final Transactions transactions;
     private final String id;
+    private final String plainId;
     private final String type;
     private final List<String> channels;
-    private final boolean numeric;
-    private final Pattern mention;
+    private final Redaction redaction;
 
     /** The aggregate's own rows are on the given channels. */
-    Mentions(Transactions transactions, AggregateKey aggregate, List<String> channels) {
+    Mentions(
+            Transactions transactions,
+            AggregateKey aggregate,
+            String plainId,
+            List<String> channels,
+            Redaction redaction) {
         this.transactions = transactions;
         this.id = aggregate.id();
+        this.plainId = plainId;
         this.type = aggregate.type();
         this.channels = channels;
-        this.numeric = id.matches("\\d+");
-        // A number is no mention within a ticket key such as OPS-17, a date, a time or a version.
-        String word = numeric ? "(?<!(?-i:[A-Z]{2})-|\\d[-.:])" + id + "(?![-.:]\\d)" : Pattern.quote(id);
-        this.mention = Pattern.compile(
-                Pattern.quote(ERASED) + "|(?<!\\p{Alnum})" + word + "(?!\\p{Alnum})",
-                Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+        this.redaction = redaction;
     }
 
     private Source audit(Sql sql) throws SQLException {
         StringBuilder condition = new StringBuilder("aggregateid IS NULL OR " + OF_OTHERS);
-        List<String> parameters = new ArrayList<>(List.of(id));
+        List<String> parameters = new ArrayList<>(List.of(id, plainId));
+        if (!plainId.equals(id)) {
+            // Operations that were refused because the operator had omitted the tenant.
+            condition.append(" OR (event_id IS NULL AND action <> 'replay' AND aggregatetype = ? AND aggregateid = ?)");
+            parameters.addAll(List.of(type, plainId));
+        }
         for (AggregateKey key : misspeltKeys(sql)) {
-            condition.append(" OR (event_id IS NULL AND channel = ? AND aggregatetype = ?)");
-            parameters.addAll(List.of(key.channel(), key.type()));
+            condition.append(" OR (event_id IS NULL AND channel = ? AND aggregatetype = ? AND aggregateid = ?)");
+            parameters.addAll(List.of(key.channel(), key.type(), id));
         }
         return new Source(AUDIT, AUDIT, List.of("aggregateid", "reason", "detail"), "(" + condition + ")", parameters);
     }
@@ -80,7 +86,7 @@ final class Mentions {
     }
 
     private Source errorsOf(Place place) {
-        return new Source(place.table() + ".error", place.table(), List.of("error"), OF_OTHERS, List.of(id));
+        return new Source(place.table() + ".error", place.table(), List.of("error"), OF_OTHERS, List.of(id, plainId));
     }
 
     /** The number of rows with a mention, without zeros. */
@@ -120,7 +126,7 @@ final class Mentions {
     /** Candidates only. Databases differ in how they fold case, so they search for the id's longest ASCII word. */
     private List<Row> page(Sql sql, Source source, @Nullable UUID after) throws SQLException {
         String word = Pattern.compile("\\P{Alnum}+")
-                .splitAsStream(id)
+                .splitAsStream(plainId)
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
         List<Object> parameters = new ArrayList<>(source.parameters());
@@ -128,7 +134,8 @@ final class Mentions {
         if (after != null) {
             parameters.add(after);
         }
-        String query = "SELECT id, " + String.join(", ", source.columns()) + " FROM " + source.table() + " WHERE "
+        String query = "SELECT id, aggregateid AS about, " + String.join(", ", source.columns()) + " FROM "
+                + source.table() + " WHERE "
                 + source.condition() + " AND (" + join(source, "LOWER(%s) LIKE LOWER(?)", " OR ") + ")"
                 + (after == null ? "" : " AND id > ?") + " ORDER BY id"
                 + sql.syntax().limit(PAGE);
@@ -137,28 +144,28 @@ final class Mentions {
             for (String column : source.columns()) {
                 texts.add(row.getString(column));
             }
-            return new Row(sql.syntax().uuid(row, 1), texts);
+            return new Row(sql.syntax().uuid(row, 1), row.getString(2), texts);
         };
         return sql.list(mapper, query, parameters.toArray());
     }
 
     private Row redacted(Source source, Row row) {
         List<@Nullable String> texts = new ArrayList<>();
-        boolean misspelt = source.table().equals(AUDIT) && id.equals(row.texts().get(0));
         for (int i = 0; i < source.columns().size(); i++) {
             String text = row.texts().get(i);
-            texts.add(text == null ? null : redacted(source.columns().get(i), text, misspelt));
+            texts.add(text == null ? null : redacted(source.columns().get(i), text, row.aggregateId()));
         }
-        return new Row(row.id(), texts);
+        return new Row(row.id(), row.aggregateId(), texts);
     }
 
-    private String redacted(String column, String text, boolean misspelt) {
+    private String redacted(String column, String text, @Nullable String about) {
+        boolean misspelt = id.equals(about) || plainId.equals(about);
         if (column.equals("aggregateid")) {
             return misspelt ? ERASED : text;
         }
         // The numbers in a detail are counts, sizes and sequences, except where it quotes a reason.
-        int from = column.equals("detail") && numeric && !misspelt ? Audit.startOfQuote(text) : 0;
-        return text.substring(0, from) + mention.matcher(text.substring(from)).replaceAll(ERASED);
+        int from = column.equals("detail") && redaction.isNumeric() && !misspelt ? Audit.startOfQuote(text) : 0;
+        return text.substring(0, from) + redaction.apply(text.substring(from), about);
     }
 
     private static int update(Sql sql, Source source, Row row) throws SQLException {

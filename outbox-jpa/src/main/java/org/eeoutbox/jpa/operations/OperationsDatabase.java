@@ -36,11 +36,20 @@ public final class OperationsDatabase {
      * @throws org.eeoutbox.OutboxConfigurationException if the tables are not there or do not fit
      */
     public OutboxOperations as(String actor) {
-        schema.dialect();
-        return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")));
+        return as(actor, false);
     }
 
-    /** Like {@link #as}, for the read-only views. */
+    /**
+     * Like {@link #as(String)}, for a caller that may know that the application has tenants.
+     *
+     * @param withTenants {@code false} to find that out from the stored events
+     */
+    public OutboxOperations as(String actor, boolean withTenants) {
+        schema.dialect();
+        return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")), new Tenancy(withTenants));
+    }
+
+    /** Like {@link #as(String)}, for the read-only views. */
     public OutboxInspection inspectAs(String actor) {
         schema.dialect();
         return new JdbcInspection(transactions, new Audit(requireNonNull(actor, "actor")));

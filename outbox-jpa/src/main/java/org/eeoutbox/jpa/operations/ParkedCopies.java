@@ -133,8 +133,9 @@ record ParkedCopies(Sql sql) {
         Optional<ReceivedEvent.Position> origin = new EventOrder(headers).position();
         boolean identified = headers.containsKey(ORIGINAL_ID)
                 && origin.stream()
-                        .allMatch(each ->
-                                each.aggregateId().equals(event.aggregate().id()));
+                        .map(ReceivedEvent.Position::aggregateId)
+                        // A producer that knew no tenant has counted under the plain id.
+                        .allMatch(id -> id.equals(event.aggregate().id()) || id.equals(event.plainAggregateId()));
         return identified ? Optional.of(new SkippedCopy(event.sequence(), origin)) : Optional.empty();
     }
 

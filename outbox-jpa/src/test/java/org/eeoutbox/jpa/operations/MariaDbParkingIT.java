@@ -5,7 +5,7 @@ import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class MariaDbParkingIT extends LocalRowContract {
+class MariaDbParkingIT extends TenantContract {
 
     @AutoClose
     private static final MariaDbServer SERVER = MariaDbServer.start();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class PostgreSqlParkingIT extends LocalRowContract {
+class PostgreSqlParkingIT extends TenantContract {
 
     @AutoClose
     private static PostgreSqlServer postgres;

@@ -1,0 +1,66 @@
+package org.eeoutbox.jpa.operations;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.EventInfo;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps the tenant in a repaired event's headers equal to the one in its aggregate id. A repair cannot change the id, on
+ * which the event's shard, sequence and block depend.
+ */
+@NullMarked
+record RepairedTenant(Sql sql, Tenancy tenancy, EventInfo event) {
+
+    private static final String OF_COPY = "ce." + TenantNames.ATTRIBUTE;
+
+    /** Returns the headers to store, or throws an {@link OutboxOperationException} if they name another tenant. */
+    Map<String, String> addTo(Map<String, String> given) throws SQLException {
+        Optional<String> column = Finder.content(sql, event.id()).flatMap(EventContent::headers);
+        Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
+        boolean parked = ParkingChannel.parse(event.aggregate().channel()).isPresent();
+        String id = event.aggregate().id();
+        boolean damaged = column.isPresent() && stored.isEmpty();
+        // A copy that waits behind an event without a tenant has its tenant in the headers only.
+        Optional<String> tenant = damaged
+                ? tenancy.of(sql, id)
+                : Optional.ofNullable(stored.get(parked ? OF_COPY : TenantNames.ATTRIBUTE))
+                        .filter(name -> TenantNames.whyInvalid(name).isEmpty())
+                        .filter(name -> parked || event.tenant().isPresent());
+        for (String name : parked ? List.of(OF_COPY, TenantNames.ATTRIBUTE) : List.of(TenantNames.ATTRIBUTE)) {
+            String value = given.getOrDefault(name, "");
+            if (TenantNames.tenantIn(id).equals(Optional.of(value))) {
+                tenant = Optional.of(value);
+            } else if (!value.isEmpty() && !value.equals(stored.get(name))) {
+                throw anotherTenant(name);
+            }
+        }
+        if (tenant.isEmpty()) {
+            return given;
+        }
+        OutboxMessage.Builder message = OutboxMessage.about("repaired", id).type("repaired");
+        given.forEach(message::header);
+        if (parked) {
+            message.header(OF_COPY, tenant.get());
+        }
+        return message.extension(TenantNames.ATTRIBUTE, tenant.get()).build().headers();
+    }
+
+    private OutboxOperationException anotherTenant(String header) {
+        return new OutboxOperationException("A repair cannot set the header '" + header + "' of event " + event.id()
+                + ", because the tenant is part of the stored aggregate ID. "
+                + (event.tenant().isPresent()
+                        ? "Omit the header; the event keeps its tenant."
+                        : "To give the event a tenant, let Tenants.derive find it, for example in a header of your"
+                                + " own, and republish the event."));
+    }
+}

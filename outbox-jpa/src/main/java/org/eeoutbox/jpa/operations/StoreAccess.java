@@ -1,0 +1,160 @@
+package org.eeoutbox.jpa.operations;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.OutboxInspection;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Checks the caller's role, and runs an operation in the right store: the chosen one, or else that of the tenant that the
+ * operation names, or else the current tenant's, or else the default store.
+ */
+@NullMarked
+record StoreAccess(Stores stores, OperatorContext context, Optional<String> chosen) {
+
+    private static final int NAMED_STORES = 20;
+
+    /** What an operation's arguments say about its tenant. */
+    record Subject(Optional<String> tenant, Optional<String> aggregateId) {
+
+        static final Subject NONE = new Subject(Optional.empty(), Optional.empty());
+
+        static Subject of(EventCriteria criteria) {
+            return new Subject(criteria.tenant(), criteria.aggregateId());
+        }
+
+        static Subject of(AggregateKey key) {
+            return new Subject(Optional.empty(), Optional.of(key.id()));
+        }
+    }
+
+    /** Where and as whom an operation runs. {@code implied} is the current tenant, if the operation names no other. */
+    record Target(Store store, String actor, boolean withTenants, Optional<String> implied) {
+
+        OutboxOperations operations() {
+            return OperatedStore.database(store).as(actor, withTenants);
+        }
+
+        OutboxInspection inspection() {
+            return OperatedStore.database(store).inspectAs(actor);
+        }
+
+        AggregateKey stored(AggregateKey key) {
+            return implied.map(tenant -> AggregateKey.ofTenant(tenant, key.channel(), key.type(), key.id()))
+                    .orElse(key);
+        }
+    }
+
+    <T> T asViewer(Subject subject, Function<Target, T> operation) {
+        return run(context.viewer(), subject, operation);
+    }
+
+    <T> T asOperator(Subject subject, Function<Target, T> operation) {
+        return run(context.operator(), subject, operation);
+    }
+
+    /** For an operation after which events may be due, even if it fails halfway. */
+    <T> T change(Subject subject, Function<Target, T> operation) {
+        return asOperator(subject, target -> {
+            try {
+                return operation.apply(target);
+            } finally {
+                if (!target.store().name().equals(Tenants.DEFAULT_STORE)) {
+                    context.poll(target.store().name());
+                }
+            }
+        });
+    }
+
+    List<String> names() {
+        context.viewer();
+        // A node without a relay may not have read the list yet.
+        return context.withoutTransaction(() -> names(stores.listed().isEmpty() ? stores.refresh() : stores.listed()));
+    }
+
+    String storeOf(String tenant) {
+        context.viewer();
+        String valid =
+                EventCriteria.in(EventState.PENDING).tenant(tenant).tenant().orElseThrow();
+        return context.withoutTransaction(() -> of(valid).name());
+    }
+
+    StoreAccess choose(String name) {
+        context.viewer();
+        context.withoutTransaction(() -> named(name));
+        return new StoreAccess(stores, context, Optional.of(name));
+    }
+
+    private <T> T run(String actor, Subject subject, Function<Target, T> operation) {
+        // The application may keep its tenant with the transaction that is about to be suspended.
+        Optional<String> current =
+                chosen.isPresent() ? Optional.empty() : stores.tenants().flatMap(Tenants::current);
+        return context.withoutTransaction(() -> operation.apply(target(actor, subject, current)));
+    }
+
+    private Target target(String actor, Subject subject, Optional<String> current) {
+        boolean withTenants = stores.tenants().isPresent();
+        if (chosen.isPresent() || !withTenants) {
+            return new Target(named(chosen.orElse(Tenants.DEFAULT_STORE)), actor, withTenants, Optional.empty());
+        }
+        Optional<String> named = subject.tenant()
+                .or(() -> subject.aggregateId().flatMap(TenantNames::tenantIn).filter(this::isTenant));
+        Store store = named.or(() -> current).map(this::of).orElseGet(stores::defaultStore);
+        return new Target(store, actor, true, named.isPresent() ? Optional.empty() : current);
+    }
+
+    /** Tells a stored id from a plain one that contains a slash. */
+    private boolean isTenant(String name) {
+        return stores.tenants().orElseThrow().exists(name)
+                || find(stores.listed(), name).isPresent();
+    }
+
+    private Store of(String tenant) {
+        try {
+            return stores.tenants().isPresent() ? stores.of(tenant) : stores.defaultStore();
+        } catch (OutboxConfigurationException e) {
+            throw new OutboxOperationException(e.getMessage() + " To operate on a store, choose it by name.", e);
+        }
+    }
+
+    private Store named(String name) {
+        if (name.equals(Tenants.DEFAULT_STORE)) {
+            return stores.defaultStore();
+        }
+        return find(stores.listed(), name)
+                .or(() -> find(stores.refresh(), name))
+                .orElseThrow(() -> unknown(name));
+    }
+
+    private OutboxOperationException unknown(String name) {
+        List<String> known = names(stores.listed());
+        return new OutboxOperationException("Unknown store '%.100s'. Known stores: %s%s."
+                .formatted(
+                        name,
+                        String.join(", ", known.subList(0, Math.min(known.size(), NAMED_STORES))),
+                        known.size() > NAMED_STORES ? " and " + (known.size() - NAMED_STORES) + " more" : ""));
+    }
+
+    private static Optional<Store> find(List<Store> listed, String name) {
+        return listed.stream().filter(store -> store.name().equals(name)).findAny();
+    }
+
+    private static List<String> names(List<Store> listed) {
+        return Stream.concat(
+                        Stream.of(Tenants.DEFAULT_STORE),
+                        listed.stream().map(Store::name).sorted())
+                .toList();
+    }
+}
