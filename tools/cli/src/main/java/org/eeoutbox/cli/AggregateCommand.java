@@ -5,6 +5,7 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A decision about an aggregate that stands at an event. */
@@ -22,10 +23,13 @@ abstract class AggregateCommand extends ChangeCommand {
             description = "Aggregate ID. If it starts with a hyphen, put -- before CHANNEL.")
     private String id;
 
+    @Mixin
+    private TenantOption tenant;
+
     abstract Outcome decide(OutboxOperations operations, AggregateKey aggregate, Intent intent);
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        return report(report, List.of(decide(operations, new AggregateKey(channel, type, id), intent)));
+        return report(report, List.of(decide(operations, tenant.key(channel, type, id), intent)));
     }
 }

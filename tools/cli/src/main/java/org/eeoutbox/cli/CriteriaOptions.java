@@ -11,6 +11,9 @@ import picocli.CommandLine.Option;
 /** Which events; all that is given must hold. */
 final class CriteriaOptions {
 
+    @Option(names = "--tenant", paramLabel = "NAME", description = "Only events of this tenant.")
+    private String tenant;
+
     @Option(names = "--channel", paramLabel = "NAME", description = "Only events of this channel.")
     private String channel;
 
@@ -41,7 +44,7 @@ final class CriteriaOptions {
     private TimeArgument until;
 
     boolean isEmpty() {
-        return Stream.of(channel, aggregateType, aggregateId, type, errorKind, from, until)
+        return Stream.of(tenant, channel, aggregateType, aggregateId, type, errorKind, from, until)
                 .allMatch(value -> value == null);
     }
 
@@ -51,6 +54,7 @@ final class CriteriaOptions {
 
     EventCriteria in(EventState state) {
         EventCriteria criteria = EventCriteria.in(state);
+        criteria = tenant == null ? criteria : criteria.tenant(tenant);
         criteria = channel == null ? criteria : criteria.channel(channel);
         criteria = aggregateType == null ? criteria : criteria.aggregateType(aggregateType);
         criteria = aggregateId == null ? criteria : criteria.aggregateId(aggregateId);

@@ -30,6 +30,11 @@ abstract class DatabaseCommand extends BaseCommand {
         return new CriteriaOptions();
     }
 
+    /** Whether the arguments prove that the application has tenants, which the tables may no longer show. */
+    boolean namesTenant() {
+        return false;
+    }
+
     abstract int run(OutboxOperations operations, Report report);
 
     @Override
@@ -42,7 +47,7 @@ abstract class DatabaseCommand extends BaseCommand {
         }
         DataSource source = database.dataSource(environment(), false);
         OperationsDatabase outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
-        OutboxOperations operations = outbox.as(actor());
+        OutboxOperations operations = outbox.as(actor(), namesTenant());
         criteria().channel().ifPresent(channel -> warnIfUnknown(channel, outbox.channels()));
         return run(operations, isJson() ? new JsonReport(out()) : new TableReport(out()));
     }

@@ -5,13 +5,13 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +39,14 @@ final class EraseCommand extends ChangeCommand {
             description = "Also delete the aggregate's pending, waiting and quarantined events.")
     private boolean includeUnpublished;
 
+    @Mixin
+    private TenantOption tenant = new TenantOption();
+
+    @Override
+    boolean namesTenant() {
+        return tenant.isGiven();
+    }
+
     @Override
     boolean needsYes() {
         return true;
@@ -50,6 +58,9 @@ final class EraseCommand extends ChangeCommand {
         if (aggregate.size() != (event == null ? 3 : 0)) {
             throw bad("give either CHANNEL TYPE ID or --event");
         }
+        if (event != null && tenant.isGiven()) {
+            throw bad("--tenant applies to an aggregate; an event's ID needs none");
+        }
         if (event != null && includeUnpublished) {
             throw bad("--include-unpublished applies to an aggregate; use 'discard' for an unpublished event");
         }
@@ -60,9 +71,7 @@ final class EraseCommand extends ChangeCommand {
         Erasure erasure = event != null
                 ? operations.erase(event, intent)
                 : operations.erase(
-                        new AggregateKey(aggregate.get(0), aggregate.get(1), aggregate.get(2)),
-                        includeUnpublished,
-                        intent);
+                        tenant.key(aggregate.get(0), aggregate.get(1), aggregate.get(2)), includeUnpublished, intent);
         if (isJson()) {
             JsonObjectBuilder rows = Json.createObjectBuilder();
             erasure.rows().forEach(rows::add);

@@ -79,6 +79,7 @@ final class JsonReport implements Report {
                 .add("channel", event.aggregate().channel())
                 .add("aggregateType", event.aggregate().type())
                 .add("aggregateId", event.aggregate().id())
+                .add("tenant", event.tenant().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
                 .add("type", event.type())
                 .add("version", event.version())
                 .add(

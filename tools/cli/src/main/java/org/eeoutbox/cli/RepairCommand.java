@@ -67,7 +67,7 @@ final class RepairCommand extends ChangeCommand {
                 names = "--header",
                 paramLabel = "NAME=VALUE",
                 description = "Replace all headers. Repeat it for each header. A parked event keeps its other ce.* and"
-                        + " outbox.* headers; an empty value removes one.")
+                        + " outbox.* headers; an empty value removes one. An event keeps its tenant.")
         private Map<String, String> named;
 
         @Option(names = "--no-headers", description = "Remove all headers.")

@@ -33,17 +33,27 @@ final class TableReport implements Report {
             out.println("No " + kind + " events.");
             return;
         }
-        List<List<String>> rows = new ArrayList<>(List.of(HEADER));
-        page.events().forEach(event -> rows.add(row(event)));
+        boolean tenants =
+                page.events().stream().anyMatch(event -> event.tenant().isPresent());
+        List<List<String>> rows = new ArrayList<>(List.of(tenants ? withTenant(HEADER, "TENANT") : HEADER));
+        for (EventInfo event : page.events()) {
+            rows.add(tenants ? withTenant(row(event), cell(event.tenant().orElse(""))) : row(event));
+        }
         table(rows);
         page.next().ifPresent(next -> out.println("Next page: --after " + next));
+    }
+
+    private static List<String> withTenant(List<String> row, String tenant) {
+        List<String> cells = new ArrayList<>(row);
+        cells.add(1, tenant);
+        return cells;
     }
 
     private static List<String> row(EventInfo event) {
         return List.of(
                 event.id().toString(),
                 cell(event.aggregate().channel()),
-                cell(event.aggregate().type() + " " + event.aggregate().id()),
+                cell(event.aggregate().type() + " " + event.plainAggregateId()),
                 sequence(event),
                 cell(event.type()),
                 event.since().toString(),
@@ -93,6 +103,7 @@ final class TableReport implements Report {
         EventInfo event = details.event();
         line("event", event.id().toString());
         line("state", Names.of(event.state()) + " since " + event.since());
+        event.tenant().ifPresent(tenant -> line("tenant", tenant));
         line("aggregate", event.aggregate().toString());
         parked.forEach(each -> parked(event, each));
         line("sequence", event.sequence().isPresent() ? sequence(event) : "none: unordered");
