@@ -51,7 +51,7 @@ enum Action implements Route {
 
     @Override
     public List<String> parameters() {
-        return Route.names(parameters + (this == REVEAL ? " reason" : " reason dryRun"));
+        return Route.names(parameters + (this == REVEAL ? " reason" : " reason dryRun") + " store");
     }
 
     boolean isBulk() {

@@ -18,6 +18,8 @@ final class HtmlResponse {
         put("mayRead", exchange.mayRead());
         put("operator", exchange.isOperator());
         put("page", "error");
+        put("storeQuery", "");
+        put("storeAnd", "");
     }
 
     void put(String name, @Nullable Object value) {

@@ -17,11 +17,8 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
         Route route = Route.at(path);
         if (route instanceof Query query) {
             exchange.allow("GET", "HEAD");
-            send(
-                    200,
-                    JSON,
-                    new Queries(backend)
-                            .run(query, new Parameters(RequestReader.query(exchange.request)).checkedFor(query)));
+            Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(query);
+            send(200, JSON, new Queries(backend.in(backend.storeFor(in))).run(query, in));
         } else {
             act((Action) route);
         }
@@ -32,13 +29,14 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
         exchange.allow("POST");
         Csrf.checkApi(exchange.request);
         Parameters parameters = new Parameters(RequestReader.json(exchange.request)).checkedFor(action);
-        if (action.isBulk()) {
-            // A script's unset variable must not widen the operation.
-            parameters.values().keySet().forEach(parameters::required);
-        }
+        // A script's unset variable must neither widen the operation nor direct it elsewhere.
+        parameters.values().keySet().stream()
+                .filter(name -> action.isBulk() || name.equals("store") || name.equals("tenant"))
+                .forEach(parameters::required);
         String type = action.isBulk() ? "application/x-ndjson" : JSON;
         boolean dryRun = parameters.flag("dryRun");
-        Record result = new Actions(backend).run(action, parameters, progress -> report(type, progress, dryRun));
+        Record result = new Actions(backend.in(backend.storeFor(parameters)))
+                .run(action, parameters, progress -> report(type, progress, dryRun));
         if (result instanceof Content) {
             send(200, type, result);
         } else {

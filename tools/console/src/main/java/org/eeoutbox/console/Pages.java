@@ -32,13 +32,14 @@ final class Pages implements Frontend {
         // A login's redirect may append parameters of its own.
         Parameters in =
                 new Parameters(RequestReader.query(exchange.request)).only(String.join(" ", query.parameters()));
+        Backend store = new StoreChoice(backend, html).choose(query, in);
         html.put("title", query.title);
         html.putInput(query, in);
         html.put("searched", in.state());
         html.put("filters", in.only(Route.FILTERS).query());
         html.put("listQuery", in.only("state id limit " + Route.FILTERS).query());
         try {
-            Record result = new Queries(backend).run(query, in);
+            Record result = new Queries(store).run(query, in);
             html.putAll(result);
             html.put("chartData", query == Query.OVERVIEW ? JsonText.write(result) : null);
             html.finish(200, query.path());
@@ -56,15 +57,20 @@ final class Pages implements Frontend {
         exchange.requireOperator();
         exchange.allow("GET", "HEAD", "POST");
         html.put("csrf", Csrf.token(exchange.request, exchange.response));
-        ActionPages pages = new ActionPages(backend, html, action);
         if (exchange.request.getMethod().equals("POST")) {
             Map<String, String> values = RequestReader.form(exchange.request);
             Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
             html.put("expected", values.remove("expected"));
-            pages.submit(new Parameters(values).checkedFor(action));
+            Parameters in = new Parameters(values).checkedFor(action);
+            pages(action, in).submit(in);
         } else {
-            pages.ask(new Parameters(RequestReader.query(exchange.request)).checkedFor(action));
+            Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(action);
+            pages(action, in).ask(in);
         }
+    }
+
+    private ActionPages pages(Action action, Parameters in) {
+        return new ActionPages(new StoreChoice(backend, html).choose(action, in), html, action);
     }
 
     @Override
@@ -72,6 +78,10 @@ final class Pages implements Frontend {
         html.put("page", "error");
         html.put("title", error.title());
         html.put("alert", error.detail);
+        if (error.status == 503) {
+            html.put("unavailable", true);
+            html.put("stores", StoreSummary.all(backend.relay).orElse(null));
+        }
         html.finish(error.status, "error");
     }
 }

@@ -86,7 +86,10 @@ record Parameters(Map<String, String> values) {
     }
 
     AggregateKey aggregate() {
-        return new AggregateKey(required("channel"), required("aggregateType"), required("aggregateId"));
+        AggregateKey key = new AggregateKey(required("channel"), required("aggregateType"), required("aggregateId"));
+        return optional("tenant")
+                .map(tenant -> AggregateKey.ofTenant(tenant, key.channel(), key.type(), key.id()))
+                .orElse(key);
     }
 
     Intent intent() {
@@ -95,6 +98,7 @@ record Parameters(Map<String, String> values) {
 
     EventCriteria criteria(EventState state) {
         EventCriteria criteria = EventCriteria.in(state);
+        criteria = optional("tenant").map(criteria::tenant).orElse(criteria);
         criteria = optional("channel").map(criteria::channel).orElse(criteria);
         criteria = optional("aggregateType").map(criteria::aggregateType).orElse(criteria);
         criteria = optional("aggregateId").map(criteria::aggregateId).orElse(criteria);

@@ -32,7 +32,11 @@ import org.eeoutbox.spi.InboxCounts;
 /** Runs queries, and joins the tables' figures with this node's. */
 record Queries(Backend backend) {
 
-    record Channels(Instant at, List<Channel> channels, List<StalledConsumer> stalledConsumers) {}
+    record Channels(
+            Instant at,
+            List<Channel> channels,
+            List<StalledConsumer> stalledConsumers,
+            Optional<List<StoreSummary>> stores) {}
 
     record Channel(ChannelStatus status, Optional<RelayStatus.Channel> node) {}
 
@@ -102,7 +106,8 @@ record Queries(Backend backend) {
                 overview.channels().stream()
                         .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
                         .toList(),
-                backend.relay.stalledConsumers());
+                backend.relay.stalledConsumers(),
+                StoreSummary.all(backend.relay));
     }
 
     /** The ID of a received event, which need not be a UUID, leads to its first parked copy. */

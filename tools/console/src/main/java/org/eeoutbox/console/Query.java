@@ -23,6 +23,6 @@ enum Query implements Route {
 
     @Override
     public List<String> parameters() {
-        return Route.names(parameters);
+        return Route.names(parameters + " store");
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** A name below the console's root for a page, and below {@code api/} for JSON. */
 sealed interface Route permits Query, Action {
 
-    String AGGREGATE = "channel aggregateType aggregateId";
+    String AGGREGATE = "channel aggregateType aggregateId tenant";
     String FILTERS = AGGREGATE + " type errorKind from until";
 
     String name();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
- * {@code text.encoded} in a URL, {@code aggregate.query}, {@code name.label}, and {@code event.failed} and {@code value.is-x} as conditions.
+ * {@code text.encoded} in a URL, {@code aggregate.query}, {@code event.plainId}, {@code name.label}, and {@code event.failed} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -97,6 +97,8 @@ final class Templates {
                 return (value, key) -> query((AggregateKey) value);
             } else if (context instanceof EventInfo && name.equals("failed")) {
                 return (value, key) -> ((EventInfo) value).hasFailed();
+            } else if (context instanceof EventInfo && name.equals("plainId")) {
+                return (value, key) -> ((EventInfo) value).plainAggregateId();
             } else if (context instanceof Map.Entry<?, ?> && (name.equals("key") || name.equals("value"))) {
                 return (entry, key) ->
                         key.equals("key") ? ((Map.Entry<?, ?>) entry).getKey() : ((Map.Entry<?, ?>) entry).getValue();

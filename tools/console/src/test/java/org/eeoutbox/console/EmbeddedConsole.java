@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** The servlet in one Tomcat for all subclasses. Its operations check no role, so every refusal is the console's own. */
 abstract class EmbeddedConsole {
 
-    static final Tables TABLES = new Tables();
+    static final Tables TABLES = new Tables("console");
     static final URI BASE = start();
     static final Client OPERATOR = new Client(BASE, "operator");
     static final Client VIEWER = new Client(BASE, "viewer");
@@ -41,7 +41,7 @@ abstract class EmbeddedConsole {
     /** Parameters with which a route finds the blocked aggregate. */
     static Parameters valid(Route route) {
         Map<String, String> values = new HashMap<>();
-        Route.names(Route.AGGREGATE + " type reason").forEach(name -> values.put(name, Tables.MARKUP));
+        Route.names("channel aggregateType aggregateId type reason").forEach(name -> values.put(name, Tables.MARKUP));
         values.put("id", (route == Action.ERASE_EVENT ? Tables.PUBLISHED : Tables.POISON).toString());
         values.put("from", "2020-01-01");
         values.put("payload", JsonText.write(List.of(Tables.MARKUP)));
@@ -58,6 +58,7 @@ abstract class EmbeddedConsole {
         return OPERATOR.get("restart-sequences").html().select("[name=csrf]").val();
     }
 
+    @SuppressWarnings("UnnecessaryAssignment") // Tomcat injects nothing.
     private static URI start() {
         Tomcat tomcat = new Tomcat();
         tomcat.setSilent(true);
@@ -72,6 +73,9 @@ abstract class EmbeddedConsole {
         deploy(tomcat, "/unsecured", new ConsoleServlet());
         secure(deploy(tomcat, "/shop", new ConsoleServlet()));
         secure(deploy(tomcat, "/filtered", new AfterParameterFilter()));
+        ConsoleServlet ofTenants = new ConsoleServlet();
+        secure(deploy(tomcat, "/tenants", ofTenants));
+        ofTenants.backend = TenantStores.BACKEND;
         try {
             tomcat.start();
         } catch (LifecycleException e) {
@@ -97,7 +101,8 @@ abstract class EmbeddedConsole {
                 TABLES.database.as("operator"),
                 TABLES.database.inspectAs("operator"),
                 new SlowRelay(Map.of(Tables.MARKUP, node)),
-                List.of(new FailingConsumer()));
+                List.of(new FailingConsumer()),
+                false);
         Context context = tomcat.addContext(path, null);
         Tomcat.addServlet(context, "console", servlet);
         context.addServletMappingDecoded("/ops/*", "console");

@@ -75,6 +75,14 @@ class OpenApiTest extends EmbeddedConsole {
                 .isEqualTo(180);
     }
 
+    @Test
+    void describesTenantsAndStores() {
+        TenantStores.reset();
+        Client viewer = new Client(BASE.resolve(TenantStores.PATH), "viewer");
+        assertResponse("/paths/~1overview/get/responses/200", viewer.get("api/overview"));
+        assertResponse("/paths/~1events/get/responses/200", viewer.get("api/events?tenant=small"));
+    }
+
     private static void assertResponse(String pointer, Reply reply) {
         String type = reply.header("Content-Type").replaceFirst(";.*", "");
         assertThat(at(pointer + "/content")).as(reply.body()).containsOnlyKeys(type);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -26,10 +27,14 @@ final class Tables {
     static final UUID POISON = new UUID(1, 2);
     static final UUID SUCCESSOR = new UUID(1, 3);
 
-    private final JdbcConnectionPool pool =
-            JdbcConnectionPool.create("jdbc:h2:mem:console;DB_CLOSE_DELAY=-1", "sa", "");
-    final OperationsDatabase database =
-            new OperationsDatabase(pool, new Schema(pool, Schema.Mode.CREATE, TableNames.DEFAULT));
+    private final JdbcConnectionPool pool;
+    final OperationsDatabase database;
+
+    Tables(String name) {
+        pool = JdbcConnectionPool.create("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1", "sa", "");
+        database = new OperationsDatabase(pool, new Schema(pool, Schema.Mode.CREATE, TableNames.DEFAULT));
+        database.as("creates the tables");
+    }
 
     void reset() {
         Route.names("event waiting quarantine published blocked audit channel shard inbox")
@@ -57,6 +62,16 @@ final class Tables {
         Route.names("waiting quarantine published blocked channel shard")
                 .forEach(table -> sql("UPDATE outbox_" + table + " SET channel = ?", channel));
         sql("UPDATE outbox_quarantine SET headers = ?", JsonText.write(Map.of("ce.id", originalId, "ce.type", "paid")));
+    }
+
+    /** Gives the blocked aggregate to a tenant. */
+    void assign(String tenant) {
+        String headers = JsonText.write(Map.of("outbox_extensions", "outboxtenant", "outboxtenant", tenant));
+        Route.names("waiting quarantine published")
+                .forEach(table -> sql("UPDATE outbox_" + table + " SET headers = ?", headers));
+        Route.names("waiting quarantine published blocked audit")
+                .forEach(table ->
+                        sql("UPDATE outbox_" + table + " SET aggregateid = ?", TenantNames.qualify(tenant, MARKUP)));
     }
 
     /** Lets the poison event wait instead. */

@@ -73,7 +73,7 @@ function draw(overview) {
 }
 
 async function update() {
-  const response = await fetch(location.origin + location.pathname, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+  const response = await fetch(location.origin + location.pathname + location.search, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
   const fresh = new DOMParser().parseFromString(await response.text(), "text/html").getElementById("live");
   if (!fresh) {
     throw new Error(`The response (${response.status}) is not the overview`);
