@@ -16,6 +16,7 @@ import org.eeoutbox.console.shop.OtherUsers;
 import org.eeoutbox.console.shop.PaymentReceived;
 import org.eeoutbox.console.shop.Payments;
 import org.eeoutbox.console.shop.Shop;
+import org.eeoutbox.console.shop.ShopTenants;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.War;
 
@@ -31,13 +32,25 @@ final class ShopWar {
 
     /** Has the documented login, and the starter's jars that match a pattern. */
     static Path secured(Path directory, String libraries) throws IOException {
+        return shop(directory, libraries).path();
+    }
+
+    /** The same with a tenant and two listed stores. */
+    static Path withTenants(Path directory) throws IOException {
+        return shop(directory, WITH_RELAY)
+                .withClass(ShopTenants.class)
+                .withLibrary(Classpath.jar("org.h2.Driver"))
+                .path();
+    }
+
+    private static War shop(Path directory, String libraries) throws IOException {
         War war = base(
                 directory.resolve("shop.war"), libraries, "outbox.attempts.max=1\nconsole.password=" + Client.PASSWORD);
         for (Class<?> type : List.of(
                 Shop.class, Payments.class, PaymentReceived.class, Ledger.class, Login.class, OtherUsers.class)) {
             war.withClass(type);
         }
-        return war.path();
+        return war;
     }
 
     /** Sends orders through Kafka to a consumer that parks what it cannot bill. Uses the data source jdbc/shop. */
