@@ -98,7 +98,12 @@ public final class TenantNames {
                         : "~" + UUID.nameUUIDFromBytes(tenant.getBytes(UTF_8)));
     }
 
-    /** The tenant whose prefix a stored id has. An id that was stored without a tenant, such as {@code 2026/17}, may have one too. */
+    /**
+     * Reads the prefix of a stored id. One that was stored without a tenant, such as {@code 2026/17}, may have a prefix too.
+     *
+     * @param storedId an aggregate id as the tables have it
+     * @return the tenant that the prefix names, if there is one
+     */
     public static Optional<String> tenantIn(String storedId) {
         int slash = storedId.indexOf('/');
         if (slash < 0 || slash == storedId.length() - 1) {
