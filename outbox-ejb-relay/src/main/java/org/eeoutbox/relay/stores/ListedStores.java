@@ -108,11 +108,7 @@ public final class ListedStores {
         stores.values().forEach(store -> store.supervise(now));
         listing.supervise(now, bell::release);
         follow(listing.stores());
-        for (Removal removal : removals) {
-            if (removal.supervise(now)) {
-                removals.remove(removal);
-            }
-        }
+        removals.removeIf(removal -> removal.supervise(now));
         List<ListedStore> all = List.copyOf(stores.values());
         startPolls(all, now);
         startRetentions(all, now);

@@ -103,7 +103,7 @@ class IdleStoresTest extends StoresFixture {
         pass(ofSeconds(20));
         assertThat(all.stream().filter(store -> store.polls() > 1).count()).isLessThan(60);
 
-        pass(ofSeconds(180));
+        pass(Duration.ofMinutes(3));
         eventually().until(() -> all.stream().allMatch(store -> store.rows.isEmpty()));
     }
 

@@ -254,7 +254,7 @@ abstract class StoresFixture {
     /** Without the supervisor and the default store's workers. */
     long storeThreads() {
         threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
-        return threads.size() - 1 - (firstRelay == null ? 0 : config.workers());
+        return threads.size() - 1L - (firstRelay == null ? 0 : config.workers());
     }
 
     /** Moves the clock, and ends every wait, so that the threads see the new time. */
