@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.wiring;
 
+import java.lang.reflect.Method;
+
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -25,7 +27,7 @@ public class PayaraExtension implements Extension {
     private static final String INVOCATIONS = "org.glassfish.api.invocation.InvocationManager";
     private static final String TRANSACTIONS = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
 
-    private volatile @Nullable Object component;
+    private volatile @Nullable Runnable release;
 
     /** For the container. */
     public PayaraExtension() {}
@@ -36,7 +38,7 @@ public class PayaraExtension implements Extension {
             Object invocation = invocations.getMethod("getCurrentInvocation").invoke(service(invocations));
             if (invocation != null
                     && invocation.getClass().getMethod("getInstance").invoke(invocation) instanceof BeanManager beans) {
-                component = beans;
+                release = releaseOf(beans);
             }
         } catch (ReflectiveOperationException | LinkageError e) {
             LOG.log(System.Logger.Level.TRACE, "The server is not Payara.", e);
@@ -45,16 +47,24 @@ public class PayaraExtension implements Extension {
 
     /** Not right after the start: this also closes connections that the application's own observers have kept. */
     void releaseComponent(@Observes BeforeShutdown event) {
-        Object started = component;
-        if (started == null) {
-            return;
+        Runnable found = release;
+        if (found != null) {
+            found.run();
         }
-        try {
-            Class<?> transactions = Class.forName(TRANSACTIONS);
-            transactions.getMethod("componentDestroyed", Object.class).invoke(service(transactions), started);
-        } catch (ReflectiveOperationException | LinkageError e) {
-            LOG.log(System.Logger.Level.DEBUG, "Payara may keep the class loader of the application.", e);
-        }
+    }
+
+    /** Looks everything up now. After a failed start of the web module, its class loader throws instead of loading. */
+    private static Runnable releaseOf(Object component) throws ReflectiveOperationException {
+        Class<?> transactions = Class.forName(TRANSACTIONS);
+        Method destroyed = transactions.getMethod("componentDestroyed", Object.class);
+        Object manager = service(transactions);
+        return () -> {
+            try {
+                destroyed.invoke(manager, component);
+            } catch (ReflectiveOperationException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Payara may keep the class loader of the application.", e);
+            }
+        };
     }
 
     private static @Nullable Object service(Class<?> contract) throws ReflectiveOperationException {
