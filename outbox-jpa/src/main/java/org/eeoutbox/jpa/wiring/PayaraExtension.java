@@ -1,12 +1,11 @@
 package org.eeoutbox.jpa.wiring;
 
-import java.lang.reflect.Method;
-
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
+import java.lang.reflect.Method;
 import org.eeoutbox.internal.log.Log;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
