@@ -8,19 +8,39 @@ import org.eeoutbox.spi.OutboxStore;
 /** One set of outbox tables. It holds no thread and no connection, and only its parts reach the database. Thread-safe. */
 public interface Store {
 
-    /** Its key in {@link org.eeoutbox.spi.Tenants#stores}, or {@link org.eeoutbox.spi.Tenants#DEFAULT_STORE}. */
+    /**
+     * Its key in {@link org.eeoutbox.spi.Tenants#stores}, or {@link org.eeoutbox.spi.Tenants#DEFAULT_STORE}.
+     *
+     * @return the name
+     */
     String name();
 
-    /** The relay's view of the tables. */
+    /**
+     * The relay's view of the tables.
+     *
+     * @return the same object each time
+     */
     OutboxStore outbox();
 
-    /** What the gauges and health read. */
+    /**
+     * What the gauges and health read.
+     *
+     * @return the same object each time
+     */
     Backlog backlog();
 
-    /** Retention. */
+    /**
+     * Retention.
+     *
+     * @return the same object each time
+     */
     Housekeeping housekeeping();
 
-    /** The consumers' parked events. */
+    /**
+     * The consumers' parked events.
+     *
+     * @return the same object each time
+     */
     Parking parking();
 
     /**
@@ -32,6 +52,10 @@ public interface Store {
      */
     void check();
 
-    /** Whether the data source supplies a working connection to a database that is not read-only. May block. */
+    /**
+     * Whether the data source supplies a working connection to a database that is not read-only. May block.
+     *
+     * @return the result of one probe
+     */
     boolean isAvailable();
 }

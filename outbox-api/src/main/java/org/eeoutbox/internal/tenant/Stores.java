@@ -7,21 +7,39 @@ import org.eeoutbox.spi.Tenants;
 /** The stores of a deployment. A thread-safe CDI bean of outbox-jpa. No method reaches a store's database. */
 public interface Stores {
 
-    /** The application's bean, if it has one. */
+    /**
+     * The application's bean, if it has one.
+     *
+     * @return empty if it has none
+     */
     Optional<Tenants> tenants();
 
-    /** The store of the outbox's persistence unit. */
+    /**
+     * The store of the outbox's persistence unit.
+     *
+     * @return the same object each time
+     */
     Store defaultStore();
 
-    /** The other stores by name, as last read. A store stays the same object for as long as its name is listed. */
+    /**
+     * The other stores by name, as last read. A store stays the same object while its name is listed for one database.
+     *
+     * @return an immutable list
+     */
     List<Store> listed();
 
-    /** Reads the list again, and returns it. If the application's bean fails, that is logged and the list stays. */
+    /**
+     * Reads the list again, and returns it. If the application's bean fails, that is logged and the list stays.
+     *
+     * @return an immutable list
+     */
     List<Store> refresh();
 
     /**
      * The store of a tenant.
      *
+     * @param tenant a valid name
+     * @return a listed store or the default one
      * @throws org.eeoutbox.OutboxConfigurationException if its store is not listed, or no longer
      */
     Store of(String tenant);

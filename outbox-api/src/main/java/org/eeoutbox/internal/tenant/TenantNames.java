@@ -21,7 +21,12 @@ public final class TenantNames {
 
     private TenantNames() {}
 
-    /** Why a text cannot name a tenant or a store, if it cannot. The answer does not quote the text. */
+    /**
+     * Why a text cannot name a tenant or a store, if it cannot. The answer does not quote the text.
+     *
+     * @param name any text
+     * @return empty for a valid name
+     */
     public static Optional<String> whyInvalid(String name) {
         if (name.isBlank()) {
             return Optional.of("it is blank");
@@ -38,12 +43,23 @@ public final class TenantNames {
         return Character.isISOControl(c) || (c & 0xFFFE) == 0xFFFE || (c >= 0xFDD0 && c <= 0xFDEF);
     }
 
-    /** How each of a tenant's stored aggregate ids begins. No tenant's prefix begins with another's. */
+    /**
+     * How each of a tenant's stored aggregate ids begins. No tenant's prefix begins with another's.
+     *
+     * @param tenant a valid name
+     * @return such as {@code acme/}
+     */
     public static String prefix(String tenant) {
         return tenant.replace("%", "%25").replace("/", "%2F") + '/';
     }
 
-    /** The stored id of a tenant's aggregate. */
+    /**
+     * The stored id of a tenant's aggregate.
+     *
+     * @param tenant a valid name
+     * @param aggregateId as the application gives it
+     * @return such as {@code acme/42}
+     */
     public static String qualify(String tenant, String aggregateId) {
         return prefix(tenant) + aggregateId;
     }
@@ -51,6 +67,9 @@ public final class TenantNames {
     /**
      * Converts an application's message into the stored form.
      *
+     * @param tenant its tenant
+     * @param message as the application has built it
+     * @return a copy
      * @throws OutboxMessageException if the name is invalid, or the qualified id too long
      */
     public static OutboxMessage qualify(String tenant, OutboxMessage message) {
@@ -67,14 +86,24 @@ public final class TenantNames {
         return message.toBuilder().aggregateId(id).extension(ATTRIBUTE, tenant).build();
     }
 
-    /** The tenant of a stored message. */
+    /**
+     * The tenant of a stored message.
+     *
+     * @param stored as the tables have it
+     * @return empty if it has none
+     */
     public static Optional<String> of(OutboxMessage stored) {
         return stored.headers().containsKey(ATTRIBUTE)
                 ? Optional.ofNullable(stored.extensions().get(ATTRIBUTE))
                 : Optional.empty();
     }
 
-    /** The aggregate id of a stored message as the application gave it. */
+    /**
+     * The aggregate id of a stored message as the application gave it.
+     *
+     * @param stored as the tables have it
+     * @return the id without its prefix
+     */
     public static String plainId(OutboxMessage stored) {
         String id = stored.aggregateId();
         return of(stored)
@@ -88,6 +117,10 @@ public final class TenantNames {
      * The CloudEvents source of a tenant's events. Each tenant counts its own sequences, in whichever store, so a
      * consumer's order check must tell them apart even if it knows nothing of tenants. A long name is hashed, since the
      * inbox limits the length of a source.
+     *
+     * @param source the value of {@code outbox.source}
+     * @param tenant a valid name
+     * @return such as {@code /shop/acme}
      */
     public static String source(String source, String tenant) {
         String encoded = URLEncoder.encode(tenant, UTF_8).replace("+", "%20");
