@@ -5,6 +5,7 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
 import javax.naming.spi.InitialContextFactory;
@@ -14,10 +15,15 @@ import javax.sql.DataSource;
 public final class Naming implements InitialContextFactory {
     private static final Map<String, Object> BOUND = new ConcurrentHashMap<>();
 
+    private static final String DEFAULT_SOURCE = "java:comp/DefaultDataSource";
+
+    /** An application may look up data sources that no descriptor names, such as one for each tenant. */
+    private static final Pattern DATA_SOURCE = Pattern.compile("(.*[:/])?(jdbc|datasources)/.+");
+
     /** Makes this the JVM's initial context until the result is closed. */
     static AutoCloseable install(Collection<String> dataSourceNames, DataSource source) {
         dataSourceNames.forEach(name -> BOUND.put(name, source));
-        BOUND.put("java:comp/DefaultDataSource", source);
+        BOUND.put(DEFAULT_SOURCE, source);
         for (String namespace : List.of("java:comp/", "java:/")) {
             BOUND.put(namespace + "TransactionManager", Transactions.MANAGER);
             BOUND.put(namespace + "TransactionSynchronizationRegistry", Transactions.REGISTRY);
@@ -40,7 +46,7 @@ public final class Naming implements InitialContextFactory {
     }
 
     private static Object lookup(String name) throws NameNotFoundException {
-        Object found = BOUND.get(name);
+        Object found = BOUND.get(DATA_SOURCE.matcher(name).matches() ? DEFAULT_SOURCE : name);
         if (found == null) {
             throw new NameNotFoundException(name + " is not bound in an @OutboxTest.");
         }

@@ -34,9 +34,10 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
         for (OutboxMessage message : messages) {
             Envelope envelope = envelope(message);
             selector.select(envelope.metadata())
-                    .map(choice -> type.cast(
-                            scopeOf(message).call(() -> dispatcher.decode(envelope, (Class<?>) choice.javaType()))))
-                    .ifPresent(events::add);
+                    .ifPresent(choice -> scopeOf(message)
+                            .run(() -> Optional.ofNullable(dispatcher.decode(envelope, (Class<?>) choice.javaType()))
+                                    .map(type::cast)
+                                    .ifPresent(events::add)));
         }
         return List.copyOf(events);
     }

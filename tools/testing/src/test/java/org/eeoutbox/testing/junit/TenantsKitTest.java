@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.operations.EventCriteria;
@@ -18,6 +20,7 @@ import org.eeoutbox.testing.junit.TenantShop.Books;
 import org.eeoutbox.testing.junit.TenantShop.Login;
 import org.eeoutbox.testing.junit.TenantShop.Paid;
 import org.eeoutbox.testing.junit.TenantShop.Placed;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +51,12 @@ class TenantsKitTest {
     @BeforeEach
     void prepare() {
         TenantShop.reset();
+    }
+
+    /** The next deployment reads the list before its test begins. */
+    @AfterEach
+    void unlist() {
+        TenantShop.STORES.clear();
     }
 
     private static OutboxMessage.Builder message(String channel, String type, String name) {
@@ -165,6 +174,21 @@ class TenantsKitTest {
         TenantShop.POISON.clear();
         outbox.relay();
         assertThat(Effects.all()).containsExactly("acme:anvil");
+    }
+
+    @Test
+    void aBeanThatListsStoresWorksInTheOneDatabase() throws NamingException {
+        TenantShop.STORES.put("acme", InitialContext.doLookup("java:/jdbc/tenants/acme"));
+        outbox.enableParking();
+        TenantShop.POISON.add("acme:paid");
+        outbox.runAs("acme", () -> books.place("42", "anvil"));
+        outbox.forTenant("acme").receive("parking", new Paid("paid"));
+        assertThat(outbox.forTenant("acme").pending()).hasSize(2);
+
+        TenantShop.POISON.clear();
+        outbox.relay();
+
+        assertThat(Effects.all()).containsExactly("acme:paid", "acme:anvil");
     }
 
     @Test
