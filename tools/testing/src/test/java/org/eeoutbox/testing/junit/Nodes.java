@@ -74,8 +74,9 @@ final class Nodes implements AutoCloseable {
             listed.values().forEach(Relay::heartbeat);
         }
 
+        /** Waits for its calls, whose rows would otherwise stay reserved for 20 seconds. */
         void forget(Store store) {
-            listed.remove(store).stop(Duration.ZERO);
+            listed.remove(store).stop(Duration.ofMinutes(1));
             engine.forget(store);
         }
 

@@ -3,6 +3,8 @@ package org.eeoutbox.testing.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +49,9 @@ class TenantsKitTest {
 
     @Inject
     Outbox appender;
+
+    @Inject
+    Instance<RequestContextController> requests;
 
     @BeforeEach
     void prepare() {
@@ -154,8 +159,16 @@ class TenantsKitTest {
                 TenantShop.ASKED.add("swallowed");
             }
         };
-        Consumer<Runnable> elsewhere =
-                call -> CompletableFuture.runAsync(() -> swallows.accept(call)).join();
+        Consumer<Runnable> elsewhere = call -> CompletableFuture.runAsync(
+                        () -> {
+                            RequestContextController request = requests.get();
+                            request.activate();
+                            login.set("acme");
+                            swallows.accept(call);
+                            request.deactivate();
+                        },
+                        task -> RelayRun.daemon(task).start())
+                .join();
         Consumer<Runnable> asAnother = call -> {
             login.set("globex");
             swallows.accept(call);
