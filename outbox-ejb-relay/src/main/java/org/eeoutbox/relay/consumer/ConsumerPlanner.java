@@ -144,7 +144,7 @@ public final class ConsumerPlanner {
         if (read.parks() && RelayMode.of(config) == RelayMode.EXTERNAL) {
             throw ConfigReader.invalid(
                     read.key("on-failure"),
-                    "quarantine",
+                    new ConfigReader(config).text(read.key("on-failure")).orElseThrow(),
                     "'retry', 'nack' or 'skip' with '" + RelayMode.KEY
                             + "=external', whose reader would publish the parked events");
         }

@@ -46,7 +46,7 @@ public record ConsumerSettings(
         RETRY,
         NACK,
         SKIP,
-        QUARANTINE
+        PARK
     }
 
     /** Settings without batches. */
@@ -69,12 +69,19 @@ public record ConsumerSettings(
         return new ConsumerSettings(
                 channel,
                 config.choice(key(channel, "unknown-types"), UnknownTypes.AUTO, "'auto', 'keep', 'skip' or 'fail'"),
-                config.choice(key(channel, "on-failure"), fallback, "'retry', 'quarantine', 'nack' or 'skip'"),
+                onFailure(config, key(channel, "on-failure"), fallback),
                 concurrency == 0 ? OptionalInt.empty() : OptionalInt.of(concurrency),
                 config.duration(key(channel, "slow-after"), Duration.ofSeconds(5), SHORTEST, LONGEST),
                 config.number(key(channel, "spare-threads"), 8, 0, MAX_THREADS),
                 unlimited ? Optional.empty() : Optional.of(config.duration(timeout, LONGEST, SHORTEST, LONGEST)),
                 config.number(key(channel, "batch-size"), 1, 1, MAX_BATCH_SIZE));
+    }
+
+    /** {@code quarantine} is the older spelling of {@code park}. */
+    private static OnFailure onFailure(ConfigReader config, String key, OnFailure fallback) {
+        return config.text(key).filter("quarantine"::equalsIgnoreCase).isPresent()
+                ? OnFailure.PARK
+                : config.choice(key, fallback, "'retry', 'park', 'nack' or 'skip'");
     }
 
     static String key(String channel, String attribute) {
@@ -98,6 +105,6 @@ public record ConsumerSettings(
 
     /** Whether a consumer's failed events are parked in its database. */
     public boolean parks() {
-        return onFailure == OnFailure.QUARANTINE;
+        return onFailure == OnFailure.PARK;
     }
 }

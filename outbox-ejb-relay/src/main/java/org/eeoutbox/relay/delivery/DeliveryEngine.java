@@ -70,7 +70,7 @@ public final class DeliveryEngine {
     private final Calls calls;
     private volatile boolean stopping;
 
-    /** The parking is asked for on channels with {@code on-failure=quarantine}, and when a local call outlasts its claim. */
+    /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
     public DeliveryEngine(Dispatcher dispatcher, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
         this.dispatcher = dispatcher;
         this.routes = new Routes(dispatcher, parking, false);

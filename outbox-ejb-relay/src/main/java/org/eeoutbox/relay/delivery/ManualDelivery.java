@@ -40,7 +40,7 @@ public final class ManualDelivery {
     private final Map<String, Delivery> deliveries = new HashMap<>();
     private final Map<String, Parked> parked = new HashMap<>();
 
-    /** Unless {@code parks} is set, a channel with {@code on-failure=quarantine} fails like any other. */
+    /** Unless {@code parks} is set, a channel with {@code on-failure=park} fails like any other. */
     public ManualDelivery(Dispatcher dispatcher, Supplier<Parking> parking, boolean parks) {
         this.parking = parking;
         Routes routes = new Routes(dispatcher, parking, true);

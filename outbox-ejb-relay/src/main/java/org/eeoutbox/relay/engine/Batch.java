@@ -206,7 +206,7 @@ final class Batch {
             if (send.state() == SendState.ACKED) {
                 move(send, SendState.PUBLISHED);
             } else if (send.state() == SendState.FAILED) {
-                move(send, SendState.PARKED);
+                move(send, SendState.SET_ASIDE);
             }
         }
         if (found > 0) {

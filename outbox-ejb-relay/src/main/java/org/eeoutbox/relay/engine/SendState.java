@@ -16,7 +16,7 @@ enum SendState {
     /** Final: the ack is committed. */
     PUBLISHED,
     /** Final: the postponement or quarantine is committed. */
-    PARKED,
+    SET_ASIDE,
     /** Final: nacked for an unknown reason. The row stays pending, and no attempt is counted. */
     SUSPECTED,
     /** Final: the channel failed or the send timed out. The row stays pending, and no attempt is counted. */
@@ -31,7 +31,7 @@ enum SendState {
             case ACKED, SUSPECTED, UNAVAILABLE, ABORTED -> previous == SENT;
             case FAILED -> previous == SENT || previous == QUEUED;
             case PUBLISHED -> previous == ACKED;
-            case PARKED -> previous == FAILED;
+            case SET_ASIDE -> previous == FAILED;
         };
     }
 

@@ -37,7 +37,7 @@ class StallsTest {
         assertThat(stall.eventId()).contains("7");
         assertThat(stall.elapsed()).contains(SLOW);
         assertThat(stall.reason())
-                .contains("2 times (IllegalStateException)", "Other failing events: 1", "on-failure=quarantine")
+                .contains("2 times (IllegalStateException)", "Other failing events: 1", "on-failure=park")
                 .doesNotContain("s3cret");
 
         stalls.clear("first");

@@ -52,7 +52,7 @@ final class Consumers {
     void enableParking() {
         if (parkedChannels().isEmpty()) {
             throw new IllegalStateException("No channel parks its events. Set 'outbox.consumer.<channel>.on-failure' to"
-                    + " 'quarantine' for one of " + new TreeSet<>(channels()) + ".");
+                    + " 'park' for one of " + new TreeSet<>(channels()) + ".");
         }
         parks = true;
         delivery = new ManualDelivery(dispatcher, parking, true);

@@ -157,7 +157,7 @@ class TestOutboxTest {
         assertThatThrownBy(() -> outbox.receive("invoices", "x", "{}")).hasMessageContaining("[orders, payments]");
         assertThatThrownBy(() -> outbox.committed(String.class)).hasMessageContaining("has no event type");
         assertThatThrownBy(outbox::enableParking)
-                .hasMessageContaining("on-failure' to 'quarantine' for one of [orders, payments]");
+                .hasMessageContaining("on-failure' to 'park' for one of [orders, payments]");
         assertThatThrownBy(outbox::redeliver).hasMessageContaining("Call relay() or receive() first");
         assertThatThrownBy(() -> outbox.inTransaction(outbox::relay)).hasMessageContaining("inside a transaction");
         assertThatThrownBy(() -> OutboxTestExtension.parse("outbox.shards")).hasMessageContaining("key=value");
