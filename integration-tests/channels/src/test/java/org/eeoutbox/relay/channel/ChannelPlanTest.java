@@ -228,7 +228,7 @@ class ChannelPlanTest {
         return plan.subscriptions().get(CHANNEL).properties();
     }
 
-    private static Map<String, String> settings(String source, String connector) {
+    static Map<String, String> settings(String source, String connector) {
         Map<String, String> settings = new HashMap<>();
         List<String> channels =
                 switch (source) {
@@ -251,7 +251,7 @@ class ChannelPlanTest {
         return settings;
     }
 
-    private static DeploymentFacts facts(String signature, String packaging, Map<String, String> settings) {
+    static DeploymentFacts facts(String signature, String packaging, Map<String, String> settings) {
         List<ConsumerMethod> methods = Arrays.stream(Signatures.class.getDeclaredMethods())
                 .filter(method -> method.getName().equals(signature))
                 .map(method -> new ConsumerMethod(Signatures.class, method, List.of(CHANNEL)))
