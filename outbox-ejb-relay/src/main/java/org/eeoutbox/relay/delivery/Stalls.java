@@ -108,7 +108,7 @@ final class Stalls {
                                 + "), and later events wait while it is retried.")
                 + (others > 0 ? " Other failing events: " + others + "." : "")
                 + (settings.onFailure() == ConsumerSettings.OnFailure.RETRY
-                        ? " Fix the cause, or set '" + settings.key("on-failure") + "=quarantine'."
+                        ? " Fix the cause, or set '" + settings.key("on-failure") + "=park'."
                         : "");
     }
 

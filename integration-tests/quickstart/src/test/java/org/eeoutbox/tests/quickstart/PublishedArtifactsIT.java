@@ -214,14 +214,21 @@ class PublishedArtifactsIT {
                 .findFirst()
                 .orElseThrow();
         assertDeliversThroughKafka(
-                plain, build(installed, pom -> pom.replace("</dependencies>", dependencies + "</dependencies>")));
-        assertDeliversThroughKafka(withMessaging, build(installed, pom -> pom.replace(STARTER, messagingStarter)));
+                plain,
+                build(installed, pom -> pom.replace("</dependencies>", dependencies + "</dependencies>")),
+                config -> config);
+        // The server's connector reads the topic here, and parking would add a warning about its limits.
+        assertDeliversThroughKafka(
+                withMessaging,
+                build(installed, pom -> pom.replace(STARTER, messagingStarter)),
+                config -> config.replace("outbox.consumer.orders.on-failure=park", ""));
     }
 
-    private static void assertDeliversThroughKafka(Server server, Path war) throws Exception {
+    private static void assertDeliversThroughKafka(Server server, Path war, UnaryOperator<String> editConfig)
+            throws Exception {
         try (KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 1);
-            String config = GettingStarted.kafkaConfig(kafka.bootstrapServers());
+            String config = editConfig.apply(GettingStarted.kafkaConfig(kafka.bootstrapServers()));
             server.run(
                     new War(war).withResource(GettingStarted.CONFIG, config).path(),
                     war.getParent(),
