@@ -39,7 +39,7 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
             new Target("the same with `batch-size=50`", BATCHED, MODULITH, 6, List.of("local", "batches")),
             new Target("`batch-size=50` / 1, local", BATCHED, LOCAL, 3, List.of("batches")),
             new Target("`batch-size=50` / 1, from Kafka", KAFKA_BATCHED, KAFKA, 3, List.of("kafka-batches")),
-            new Target("`on-failure=quarantine` / default", QUARANTINING, LOCAL, 0.95, List.of("quarantine")),
+            new Target("`on-failure=park` / default", QUARANTINING, LOCAL, 0.95, List.of("quarantine")),
             new Target("`batch-size=50` / 1, with 1% failing", FAILING_BATCHED, FAILING, 1, List.of("failures")),
             new Target("p50 from commit to effect, `batch-size=50` / 1", BATCHED, LOCAL, 1.1, List.of(LATENCY)));
 

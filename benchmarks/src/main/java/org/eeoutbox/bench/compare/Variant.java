@@ -11,7 +11,7 @@ enum Variant {
     // In the order of measurement, so that what is compared is close in time.
     MODULITH("Spring Modulith", ""),
     LOCAL("EE Outbox, local", "outbox"),
-    QUARANTINING("local, `on-failure=quarantine`", "quarantining"),
+    QUARANTINING("local, `on-failure=park`", "quarantining"),
     BATCHED("local, `batch-size=50`", "batched"),
     FAILING("local, 1% failing", "failing"),
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),

@@ -20,7 +20,7 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
             ConsumerLog.EXHAUSTED.limited(limiter, channel, last.cause(), id, channel, tally.attempts(), consequence);
         } else if (last.kind() == Setback.Kind.WAIT) {
             String advice = "it stays unacked for " + last.delay() + ", which holds back other aggregates too. With '"
-                    + settings.key("on-failure") + "=quarantine' an event waits in the database, if it can be parked.";
+                    + settings.key("on-failure") + "=park' an event waits in the database, if it can be parked.";
             ConsumerLog.RETRYING.limited(limiter, channel + " waits", null, id, channel, advice);
         } else {
             // A consumer's own failure has been logged with its stack trace, but not the store's.

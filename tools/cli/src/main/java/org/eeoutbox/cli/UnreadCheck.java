@@ -87,7 +87,7 @@ record UnreadCheck(Sql sql) {
 
     private static String restoreConsumer(ParkingChannel parked) {
         return "These events are parked for the consumer '" + parked.consumer() + "'. Only a node with a relay, that"
-                + " consumer and outbox.consumer." + parked.channel() + ".on-failure=quarantine retries them. If the"
+                + " consumer and outbox.consumer." + parked.channel() + ".on-failure=park retries them. If the"
                 + " name or the setting has changed, restore it until the channel is drained, or discard the events.";
     }
 

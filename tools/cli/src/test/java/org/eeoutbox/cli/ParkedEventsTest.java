@@ -87,7 +87,7 @@ class ParkedEventsTest {
 
     @Test
     void doctorReportsParkedEventsThatNobodyRetries() throws SQLException {
-        String fix = "outbox.consumer.orders.on-failure=quarantine";
+        String fix = "outbox.consumer.orders.on-failure=park";
         assertThat(run("doctor").out()).doesNotContain(fix);
         sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
                 + " available_at = DATEADD(HOUR, -1, NOW())");

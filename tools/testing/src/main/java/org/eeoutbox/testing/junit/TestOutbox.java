@@ -163,7 +163,7 @@ public final class TestOutbox {
     }
 
     /**
-     * From now on, parks a consumer's failed events on the channels that have {@code on-failure=quarantine}, as a server
+     * From now on, parks a consumer's failed events on the channels that have {@code on-failure=park}, as a server
      * does. Such a failure no longer throws, and the aggregate's later events are parked behind it. Each later {@link #relay}
      * gives a copy one attempt, and throws if that fails.
      *
