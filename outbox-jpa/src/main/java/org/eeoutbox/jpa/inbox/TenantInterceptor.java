@@ -24,27 +24,26 @@ import org.jspecify.annotations.Nullable;
 @Idempotent("")
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 100)
+@SuppressWarnings("NullAway.Init") // CDI sets the fields.
 public class TenantInterceptor {
 
-    private final EventTenants tenants;
-    private final ThreadTransaction transaction;
-    private final Deliveries deliveries;
-    private final OutboxExtension outbox;
-    private final Instance<RequestContextController> requests;
+    @Inject
+    private EventTenants tenants;
 
     @Inject
-    TenantInterceptor(
-            EventTenants tenants,
-            ThreadTransaction transaction,
-            Deliveries deliveries,
-            OutboxExtension outbox,
-            Instance<RequestContextController> requests) {
-        this.tenants = tenants;
-        this.transaction = transaction;
-        this.deliveries = deliveries;
-        this.outbox = outbox;
-        this.requests = requests;
-    }
+    private ThreadTransaction transaction;
+
+    @Inject
+    private Deliveries deliveries;
+
+    @Inject
+    private OutboxExtension outbox;
+
+    @Inject
+    private Instance<RequestContextController> requests;
+
+    /** For CDI, and for the subclass that Payara generates for an EJB's interceptor. */
+    public TenantInterceptor() {}
 
     /** A connector's thread has no request context, and the application may keep its tenant there. */
     @AroundInvoke
