@@ -34,7 +34,7 @@ interface DatabaseContract extends TenantContract {
         app().place("umbrella", order, 2);
         app().setTenants("acme", "globex");
         await().untilAsserted(() -> assertThat(app().log())
-                .anyMatch(line -> line.matches(".*WARN.*OUTBOX-.*'umbrella'.* 1 .*unpublished.*")));
+                .anyMatch(line -> line.contains("OUTBOX-275 Store 'umbrella' was removed with 1 unpublished")));
         assertThatThrownBy(() -> app().place("umbrella", order, 3)).hasMessageContaining("umbrella");
         databases.pause("umbrella", "orders", false);
         app().place("acme", order, 4);
