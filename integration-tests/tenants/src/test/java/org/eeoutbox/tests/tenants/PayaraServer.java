@@ -14,6 +14,8 @@ final class PayaraServer extends Server {
                 .quickStart()
                 .directory(directory)
                 .autodeploy()
+                // The tests change the list of tenants, which Payara would cache for a minute.
+                .systemProperty("mp.config.cache.duration", "0")
                 .library(postgres.product().driverJar())
                 .jdbcResource(JdbcResource.of(dataSource(), postgres)
                         .with("URL", Databases.url(postgres, Databases.SHARED))
