@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
@@ -56,6 +57,10 @@ final class AggregateEraser {
         boolean hasRows = !found.isEmpty();
         List<AggregateKey> keys =
                 channels.stream().map(AggregateRows::aggregate).toList();
+        Optional<String> obstacle = step(session -> StrayCopies.obstacle(session.sql(), keys));
+        if (obstacle.isPresent()) {
+            return refuse(obstacle.get(), found);
+        }
         Namesakes namesakes = step(session -> Namesakes.find(session.sql(), id, keys, hasRows));
         String elsewhere = otherChannels + namesakes.advice();
         boolean tenantOmitted = !namesakes.tenants().isEmpty();

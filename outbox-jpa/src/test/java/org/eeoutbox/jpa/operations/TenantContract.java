@@ -251,6 +251,56 @@ abstract class TenantContract extends LocalRowContract {
         assertThat(tables.everything()).isEqualTo(before);
     }
 
+    @Test
+    void anErasureNamesTheCopiesThatWaitBehindAnEventWithoutATenant() throws SQLException {
+        UUID tenantless = UUID.randomUUID();
+        parking.park(tenantless, message(BILLING, "42", "1").build(), false, null);
+        UUID ofAcme = parkUnderPlainId("acme");
+        UUID ofGlobex = parkUnderPlainId("globex");
+        publish("acme", "42");
+
+        Erasure plain = eraser.erase(PLAIN, true, WHY);
+        Erasure acme = eraser.erase(OF_ACME, true, WHY);
+
+        assertThat(ids("outbox_event")).containsExactly("42", "42", "42");
+        assertThat(List.of(plain, acme)).noneMatch(Erasure::done);
+        assertThat(plain.explanation()).contains(ofAcme.toString(), ofGlobex.toString());
+        assertThat(acme.explanation()).contains(ofAcme.toString()).doesNotContain(ofGlobex.toString());
+
+        operations.discard(tenantless, WHY);
+        operations.discard(ofAcme, WHY);
+        assertThat(eraser.erase(OF_ACME, true, WHY).done()).isTrue();
+        assertThat(deliver(BILLING)).extracting(OutboxEvent::id).containsExactly(ofGlobex);
+    }
+
+    @Test
+    void anErasureNamesSuchACopyInTheHistory() throws SQLException {
+        UUID copy = UUID.randomUUID();
+        tables.update(
+                "UPDATE outbox_published SET id = ?, channel = ?, headers = ? WHERE id = ?",
+                copy,
+                BILLING,
+                Headers.toColumn(Map.of("ce.outboxtenant", "acme")),
+                tables.published(Event.of("42", 1), Instant.now().toString()).id());
+        parkFor("acme", 2);
+
+        assertThat(eraser.erase(OF_ACME, true, WHY).explanation()).contains(copy.toString());
+
+        assertThat(eraser.erase(copy, WHY).done()).isTrue();
+        assertThat(eraser.erase(OF_ACME, true, WHY).done()).isTrue();
+        assertThat(ids("outbox_published")).isEmpty();
+    }
+
+    private UUID parkUnderPlainId(String tenant) {
+        UUID id = UUID.randomUUID();
+        OutboxMessage copy = message(BILLING, "42", id.toString())
+                .header("ce.outboxtenant", tenant)
+                .extension("outboxtenant", tenant)
+                .build();
+        assertThat(parking.park(id, copy, false, null)).isPresent();
+        return id;
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"acme/42", "42", "2026/42"})
     void aRepairKeepsTheTenantOfACopyInAnyQueue(String storedId) {

@@ -1,0 +1,86 @@
+package org.eeoutbox.jpa.operations;
+
+import static java.util.stream.Collectors.joining;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.operations.AggregateKey;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the copies that have a tenant but a plain aggregate id, because they were parked behind an event without a tenant. An
+ * erasure of the plain id would delete them for all tenants, and that of a tenant's aggregate would miss them.
+ */
+@NullMarked
+final class StrayCopies {
+
+    private static final int NAMED = 10;
+
+    private StrayCopies() {}
+
+    /** Why an aggregate cannot be erased yet, if so. {@code keys} are its keys on all of its channels. */
+    static Optional<String> obstacle(Sql sql, List<AggregateKey> keys) throws SQLException {
+        List<UUID> ofOthers = new ArrayList<>();
+        List<UUID> own = new ArrayList<>();
+        for (AggregateKey key : keys) {
+            if (ParkingChannel.parse(key.channel()).isEmpty()) {
+                continue;
+            }
+            String id = key.id();
+            for (String table : UnpublishedEvents.TABLES) {
+                ofOthers.addAll(find(sql, table, key, id, name -> !id.startsWith(TenantNames.prefix(name))));
+            }
+            String tenant = TenantNames.tenantIn(id).orElse(null);
+            if (tenant != null) {
+                String plain = id.substring(id.indexOf('/') + 1);
+                for (String table : UnpublishedEvents.TABLES) {
+                    own.addAll(find(sql, table, key, plain, tenant::equals));
+                }
+                own.addAll(HistoryLookUp.run(
+                        sql, lookUp -> find(lookUp, AggregateRows.HISTORY, key, plain, tenant::equals)));
+            }
+        }
+        if (!ofOthers.isEmpty()) {
+            return Optional.of("Nothing was erased, because tenants' events are parked under this ID too: "
+                    + list(ofOthers) + ". Repair or discard what is ahead of them, and erase again when they have been"
+                    + " delivered.");
+        }
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Nothing was erased, because events of this aggregate were parked behind one without a"
+                        + " tenant: " + list(own) + ". Repair or discard what is ahead of them, erase each (--event)"
+                        + " when it has been delivered, and then erase the aggregate again.");
+    }
+
+    private static List<UUID> find(Sql sql, String table, AggregateKey key, String id, Predicate<String> ofTenant)
+            throws SQLException {
+        List<Optional<UUID>> copies = sql.list(
+                row -> {
+                    String tenant = Headers.fromDamagedColumn(row.getString(2)).get("ce." + TenantNames.ATTRIBUTE);
+                    boolean matches =
+                            tenant != null && TenantNames.whyInvalid(tenant).isEmpty() && ofTenant.test(tenant);
+                    return matches ? Optional.of(sql.syntax().uuid(row, 1)) : Optional.empty();
+                },
+                "SELECT id, headers FROM " + table
+                        + " WHERE aggregatetype = ? AND aggregateid = ? AND channel = ? AND headers LIKE ?",
+                key.type(),
+                id,
+                key.channel(),
+                "%" + TenantNames.ATTRIBUTE + "%");
+        return copies.stream().flatMap(Optional::stream).toList();
+    }
+
+    private static String list(List<UUID> copies) {
+        return copies.stream().limit(NAMED).map(UUID::toString).collect(joining(", "))
+                + (copies.size() > NAMED ? " and " + (copies.size() - NAMED) + " more" : "");
+    }
+}
