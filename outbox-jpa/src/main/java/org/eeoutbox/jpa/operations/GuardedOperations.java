@@ -102,12 +102,12 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public Outcome release(AggregateKey aggregate, Intent intent) {
-        return access().change(Subject.of(aggregate), in -> in.operations().release(in.stored(aggregate), intent));
+        return access().change(aggregate, in -> in.operations().release(in.stored(aggregate), intent));
     }
 
     @Override
     public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
-        return access().change(Subject.of(aggregate), in -> in.operations().skip(in.stored(aggregate), event, intent));
+        return access().change(aggregate, in -> in.operations().skip(in.stored(aggregate), event, intent));
     }
 
     @Override
@@ -123,8 +123,7 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
         return access().change(
-                        Subject.of(aggregate),
-                        in -> in.operations().erase(in.stored(aggregate), includeUnpublished, intent));
+                        aggregate, in -> in.operations().erase(in.stored(aggregate), includeUnpublished, intent));
     }
 
     @Override

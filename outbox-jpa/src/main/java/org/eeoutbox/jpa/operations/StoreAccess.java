@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
@@ -78,6 +79,33 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
         });
     }
 
+    /** The same for one aggregate. */
+    <T> T change(AggregateKey key, Function<Target, T> operation) {
+        Optional<String> current = currentTenant();
+        return change(Subject.of(key), target -> {
+            if (current.isPresent() && target.implied().isEmpty()) {
+                requireUnambiguous(key, current.get(), target.actor());
+            }
+            return operation.apply(target);
+        });
+    }
+
+    /** An id that names a tenant may also be a plain id of the current one. */
+    private void requireUnambiguous(AggregateKey key, String current, String actor) {
+        AggregateKey own = AggregateKey.ofTenant(current, key.channel(), key.type(), key.id());
+        if (own.id().length() <= OutboxMessage.MAX_AGGREGATE_ID
+                && !OperatedStore.database(of(current))
+                        .inspectAs(actor)
+                        .timeline(own, 1, Optional.empty())
+                        .events()
+                        .items()
+                        .isEmpty()) {
+            throw new OutboxOperationException("Nothing was changed, because the aggregate's ID begins with a tenant's"
+                    + " name, and is also a plain ID of the current tenant. For the current tenant's aggregate, pass"
+                    + " that ID to AggregateKey.ofTenant. For the other one, choose its store by name.");
+        }
+    }
+
     List<String> names() {
         context.viewer();
         // A node without a relay may not have read the list yet.
@@ -98,10 +126,13 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
     }
 
     private <T> T run(String actor, Subject subject, Function<Target, T> operation) {
-        // The application may keep its tenant with the transaction that is about to be suspended.
-        Optional<String> current =
-                chosen.isPresent() ? Optional.empty() : stores.tenants().flatMap(Tenants::current);
+        Optional<String> current = currentTenant();
         return context.withoutTransaction(() -> operation.apply(target(actor, subject, current)));
+    }
+
+    /** Ask before the transaction is suspended, since the application may keep its tenant there. */
+    private Optional<String> currentTenant() {
+        return chosen.isPresent() ? Optional.empty() : stores.tenants().flatMap(Tenants::current);
     }
 
     private Target target(String actor, Subject subject, Optional<String> current) {

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -77,6 +78,25 @@ class StoreAccessTest {
 
         assertThat(left(acme)).containsExactly("acme/42");
         assertThat(left(shared)).containsExactly("42");
+    }
+
+    @Test
+    void aKeyThatCanMeanTwoTenantsAggregatesChangesNeither() throws SQLException {
+        shared.quarantined(Event.of("small/acme/42", 1), "x", "x");
+        beans.tenant = Optional.of("small");
+
+        Throwable refusal = catchThrowable(() -> operations.erase(order("acme/42"), true, WHY));
+
+        assertThat(left(acme)).contains("acme/42");
+        assertThat(left(shared)).contains("small/acme/42");
+        assertThat(refusal).isInstanceOf(OutboxOperationException.class).hasMessageContaining("AggregateKey.ofTenant");
+        assertThatThrownBy(() -> operations.release(order("acme/42"), WHY)).hasMessage(refusal.getMessage());
+
+        operations.store("acme").erase(order("acme/42"), true, WHY);
+        operations.erase(AggregateKey.ofTenant("small", "orders", "order", "acme/42"), true, WHY);
+
+        assertThat(left(acme)).containsExactly("acme/2026/17");
+        assertThat(left(shared)).containsExactly("42", "small/42");
     }
 
     @Test
