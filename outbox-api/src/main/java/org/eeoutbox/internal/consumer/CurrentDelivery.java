@@ -36,6 +36,15 @@ public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome
     }
 
     /**
+     * Tells whether the dispatcher is calling a consumer on this thread.
+     *
+     * @return true also in whatever that consumer calls
+     */
+    public static boolean exists() {
+        return CURRENT.get() != null;
+    }
+
+    /**
      * Finds the event that is being delivered.
      *
      * @param method an intercepted method

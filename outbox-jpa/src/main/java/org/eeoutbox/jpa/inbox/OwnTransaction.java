@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.inbox;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import org.eeoutbox.jpa.wiring.PayaraEnlistment;
 
 /** Begins a transaction where none is active, by the container's own means. */
 @ApplicationScoped
@@ -13,7 +14,12 @@ public class OwnTransaction {
     /** Whatever the step throws rolls back, and comes out. */
     @Transactional(rollbackOn = Exception.class)
     <T, E extends Exception> T call(Step<T, E> step) throws E {
-        return step.run();
+        Runnable leave = PayaraEnlistment.enter();
+        try {
+            return step.run();
+        } finally {
+            leave.run();
+        }
     }
 
     /** Leaves the caller's transaction alone, if there is one: what the step does in others has its own fate. */

@@ -21,6 +21,7 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.PayaraEnlistment;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 
@@ -180,6 +181,7 @@ public class TransactionalInbox implements Inbox {
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */
     private <E extends Exception> Outcome inTransaction(Delivery<E> delivery) throws E {
+        Runnable leave = PayaraEnlistment.enter();
         try {
             Arrival arrival = receive(delivery);
             report(delivery.event(), delivery.consumer(), arrival);
@@ -201,6 +203,8 @@ public class TransactionalInbox implements Inbox {
         } catch (Throwable e) {
             rollBack(e);
             throw e;
+        } finally {
+            leave.run();
         }
     }
 

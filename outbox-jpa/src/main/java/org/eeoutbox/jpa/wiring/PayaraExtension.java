@@ -5,13 +5,15 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import java.lang.reflect.Method;
 import org.eeoutbox.internal.log.Log;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Payara unload the application. A container service; not for use by applications.
+ * Lets Payara unload the application, and keeps {@link PayaraEnlistment} from other servers. A container service; not
+ * for use by applications.
  *
  * <p>Payara's transaction manager lists each component that takes a connection, until the component is destroyed. The
  * component that runs {@code Startup} observers, where the outbox checks its tables, is the application's bean manager.
@@ -23,13 +25,19 @@ public class PayaraExtension implements Extension {
     private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     private static final String SERVICES = "org.glassfish.internal.api.Globals";
-    private static final String INVOCATIONS = "org.glassfish.api.invocation.InvocationManager";
-    private static final String TRANSACTIONS = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
+    static final String INVOCATIONS = "org.glassfish.api.invocation.InvocationManager";
+    static final String TRANSACTIONS = "com.sun.enterprise.transaction.api.JavaEETransactionManager";
 
     private volatile @Nullable Runnable release;
 
     /** For the container. */
     public PayaraExtension() {}
+
+    void dropEnlistment(@Observes ProcessAnnotatedType<? extends PayaraEnlistment> event) {
+        if (!PayaraEnlistment.isNeeded()) {
+            event.veto();
+        }
+    }
 
     void findComponent(@Observes AfterBeanDiscovery event) {
         try {
@@ -66,7 +74,7 @@ public class PayaraExtension implements Extension {
         };
     }
 
-    private static @Nullable Object service(Class<?> contract) throws ReflectiveOperationException {
+    static Object service(Class<?> contract) throws ReflectiveOperationException {
         return Class.forName(SERVICES).getMethod("get", Class.class).invoke(null, contract);
     }
 }

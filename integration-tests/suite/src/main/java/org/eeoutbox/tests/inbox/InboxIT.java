@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** From the broker to an effect that happens once, in the same server and database as an outbox. */
 @ArquillianTest
-class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContract, BatchContract {
+class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContract, BatchContract, JdbcContract {
 
     private static final String TOPIC = "sales";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -98,6 +98,7 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
         try (Connection connection = Lab.database().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE IF NOT EXISTS invoice (id varchar(36) PRIMARY KEY, sale text)");
+            statement.execute("CREATE TABLE IF NOT EXISTS jdbc_effect (id varchar(60))");
             Deposits.createTables(statement);
         }
         send(record(EARLY, EARLY, EARLY, "1", "0"));
@@ -135,6 +136,17 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
         assertThat(count("SELECT last_sequence FROM outbox_inbox_sequence WHERE consumer = 'billing'"
                         + " AND aggregatetype = 'sale' AND aggregateid = '" + sale + "' AND source = '/sales#sales'"))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void jdbcJoinsTheTransactionsOfAMethodThatReactiveMessagingCalls() throws Exception {
+        String id = unique();
+        send(new ForeignProducer(JdbcConsumers.BROKER_CHANNEL, "/jobs").binary(id, id));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(rows(id + " failed")).isEqualTo(1));
+
+        assertThat(rows(id + " isolated")).isEqualTo(1);
+        assertThat(rows(id + " new")).isZero();
     }
 
     @Test

@@ -26,12 +26,21 @@ final class Wars {
                 .config("outbox.consumer.deposits.batch-size", Integer.toString(Deposits.BATCH_SIZE))
                 // Batches are smaller if calls are slow in relation to this.
                 .config("outbox.consumer.deposits.slow-after", "1h")
-                .config("outbox.channels", Bookkeeping.SLOW_CHANNEL)
+                .config(
+                        "outbox.channels",
+                        String.join(",", Bookkeeping.SLOW_CHANNEL, JdbcConsumers.CHANNEL, JdbcConsumers.BATCH_CHANNEL))
+                .config("outbox.consumer.jdbc-batches.batch-size", "5")
+                .config("outbox.consumer.jdbc-batches.slow-after", "1h")
                 .config("outbox.consumer.slow-deposits.batch-size", "50")
                 .config("outbox.consumer.slow-deposits.slow-after", "2s")
                 .kafkaChannel("sales", "sales")
                 .kafkaChannel("billed", "billed");
+        for (String channel : List.of(JdbcConsumers.CHANNEL, JdbcConsumers.BATCH_CHANNEL)) {
+            war.config("outbox.consumer." + channel + ".attempts.max", "2")
+                    .config("outbox.consumer." + channel + ".attempts.min-delay", "10ms");
+        }
         incoming(war, "sold", "sales", "billing");
+        incoming(war, JdbcConsumers.BROKER_CHANNEL, JdbcConsumers.BROKER_CHANNEL, "jobs");
         if (hasSmallRye()) {
             List.of("documented", "defaults", "untyped").forEach(name -> incoming(war, name, name, name));
             war.packagesOf(KafkaConsumers.class)
