@@ -63,6 +63,12 @@ class CommandLineTest {
         assertThat(refusal("scale", "--jvm", "-Xmx1g")).contains("an option of capture and consumers");
     }
 
+    @Test
+    void onlyStoresAmongTheSubcommandsIsQuick() throws Exception {
+        assertThat(refusal("scale", "--quick")).contains("an option of stores");
+        assertThat(refusal("stores", "--quick", "--millis", "5")).contains("--millis is an option of capture");
+    }
+
     private static String refusal(String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("../bin/bench"), Arrays.stream(arguments))
                 .toList());
