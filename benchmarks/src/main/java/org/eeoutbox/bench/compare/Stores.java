@@ -61,6 +61,7 @@ final class Stores implements Callable<Integer> {
                 StoresServer server = new StoresServer(directory, war, jvm, postgres, broker, size.many())) {
             Table load = measureLoad(new StoresLoad(server, topic), size);
             System.out.println(load.markdown());
+            server.clearBusyStores();
             Run.say("Measuring single commits");
             try (StoresLatency probes = new StoresLatency(server, broker)) {
                 Table latency = probes.measure(size.probed());

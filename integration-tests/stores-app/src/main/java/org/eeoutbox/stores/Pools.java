@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 final class Pools {
 
     private static final String PREFIX = System.getProperty("stores.jndi-prefix", "jdbc/");
+    private static final String PROVIDER_SUFFIX = System.getProperty("stores.provider-suffix", "");
     private static final Map<String, DataSource> BY_NAME = new ConcurrentHashMap<>();
 
     private Pools() {}
@@ -18,12 +19,9 @@ final class Pools {
         return BY_NAME.computeIfAbsent(PREFIX + tenant, Pools::lookUp);
     }
 
-    /**
-     * The same pool as Payara gives it to a persistence provider. Only these connections join the transaction on a
-     * consumer's thread; others would commit each statement.
-     */
+    /** The same pool, under the name that the persistence provider is to use. */
     static DataSource forProvider(String tenant) {
-        return of(tenant + "__pm");
+        return of(tenant + PROVIDER_SUFFIX);
     }
 
     private static DataSource lookUp(String name) {
