@@ -64,23 +64,46 @@ final class StoreRun {
         Instant spread = Instant.now().plus(SPREAD);
         cluster.inject(plan.during());
         log("the first fault is over");
+        boolean caughtUp = awaitCatchUp();
         Instant from = Collections.max(List.of(spread, Instant.now()));
         Instant to = from.plus(WATCHED);
         Thread.sleep(Duration.between(Instant.now(), to).toMillis());
-        List<String> others = cluster.tenants().stream()
-                .filter(tenant -> !tenant.equals(plan.store()))
-                .toList();
-        Watch watch;
-        long stalled;
         do {
             Thread.sleep(POLL.toMillis());
-            List<StoreRows> rows = databases.read(name, others);
-            watch = new Watch(plan.store(), from, to, Instant.now());
-            stalled = StoreChecker.check(rows, watch).count(Kind.STALLED);
-        } while (stalled > 0 && watch.end().isBefore(to.plus(TO_MOVE)));
+        } while (waiting(from, to) > 0 && Instant.now().isBefore(to.plus(TO_MOVE)));
+        Watch watch = new Watch(plan.store(), caughtUp ? from : Instant.EPOCH, to, Instant.now());
         databases.endOutage(plan.store());
         log("the outage ends; commits were watched from " + from + " to " + to);
         return watch;
+    }
+
+    /**
+     * A slow restart leaves a backlog that is not the outage's. Waits while the other stores reduce it, and returns whether
+     * it is gone.
+     */
+    private boolean awaitCatchUp() throws SQLException, InterruptedException {
+        Instant to = Instant.now();
+        Instant progress = to;
+        long least = Long.MAX_VALUE;
+        while (least > 0 && Instant.now().isBefore(progress.plus(TO_MOVE))) {
+            Thread.sleep(POLL.toMillis());
+            long left = waiting(Instant.EPOCH, to);
+            if (left < least) {
+                least = left;
+                progress = Instant.now();
+            }
+        }
+        return least == 0;
+    }
+
+    /** Counts what the other stores have committed in that time, and not yet published and consumed. */
+    private long waiting(Instant from, Instant to) throws SQLException {
+        List<String> others = cluster.tenants().stream()
+                .filter(tenant -> !tenant.equals(plan.store()))
+                .toList();
+        List<StoreRows> rows = cluster.databases().read(name, others);
+        return StoreChecker.check(rows, new Watch(plan.store(), from, to, Instant.now()))
+                .count(Kind.STALLED);
     }
 
     /** Rows count as final only if the cluster is idle before and after they are read. */
