@@ -20,7 +20,8 @@ import org.eeoutbox.spi.Tenants;
  * <p>With a {@link Tenants} bean, a call works in the store of the tenant that its criteria or key name. If they name none,
  * it works in the current tenant's store, and a key means the current tenant's aggregate, as it does when an event is fired.
  * An id that begins with a tenant's name and a slash names that tenant, so pass ids that may contain a slash to
- * {@link AggregateKey#ofTenant}. Without a current tenant it works in the default store.
+ * {@link AggregateKey#ofTenant}. While a tenant is current, another tenant's aggregate can be changed only through
+ * {@link #store}. Without a current tenant it works in the default store.
  * Criteria match all tenants of the store unless they name one.
  *
  * <pre>{@code

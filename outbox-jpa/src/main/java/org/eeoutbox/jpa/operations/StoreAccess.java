@@ -90,8 +90,13 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
         });
     }
 
-    /** An id that names a tenant may also be a plain id of the current one. */
+    /** An id that names a tenant may also be a plain id of the current one, which its users can choose. */
     private void requireUnambiguous(AggregateKey key, String current, String actor) {
+        if (!key.id().startsWith(TenantNames.prefix(current))) {
+            throw new OutboxOperationException("Nothing was changed, because the aggregate's ID names another tenant"
+                    + " than the current one. For the current tenant's aggregate, pass that ID to"
+                    + " AggregateKey.ofTenant. For the other one, choose its store by name.");
+        }
         AggregateKey own = AggregateKey.ofTenant(current, key.channel(), key.type(), key.id());
         if (own.id().length() <= OutboxMessage.MAX_AGGREGATE_ID
                 && !OperatedStore.database(of(current))

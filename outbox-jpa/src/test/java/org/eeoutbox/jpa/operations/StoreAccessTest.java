@@ -59,8 +59,10 @@ class StoreAccessTest {
 
         assertThat(beans.inspection.timeline(key, 10, Optional.empty()).events().items())
                 .hasSize(1);
+        beans.tenant = Optional.empty();
         assertThat(operations.erase(key, true, WHY).done()).isTrue();
         assertThat(left(acme)).containsExactly("acme/2026/17");
+        beans.tenant = Optional.of("small");
         operations.republish(QUARANTINED.tenant("acme"), WHY, step -> {});
 
         assertThat(acme.rows("SELECT aggregateid FROM outbox_waiting")).containsExactly("acme/2026/17");
@@ -78,6 +80,27 @@ class StoreAccessTest {
 
         assertThat(left(acme)).containsExactly("acme/42");
         assertThat(left(shared)).containsExactly("42");
+    }
+
+    @Test
+    void anIdThatOneTenantSuppliesCannotEraseAnothersAggregate() throws SQLException {
+        beans.tenant = Optional.of("small");
+
+        Throwable refusal = catchThrowable(() -> operations.erase(order("acme/42"), true, WHY));
+
+        assertThat(left(acme)).contains("acme/42");
+        assertThat(refusal).isInstanceOf(OutboxOperationException.class).hasMessageContaining("choose its store");
+    }
+
+    @Test
+    void anIdWithTheCurrentTenantsOwnPrefixIsRefusedIfBothReadingsExist() throws SQLException {
+        shared.quarantined(Event.of("small/small/42", 1), "x", "x");
+        beans.tenant = Optional.of("small");
+
+        Throwable refusal = catchThrowable(() -> operations.erase(order("small/42"), true, WHY));
+
+        assertThat(left(shared)).contains("small/42", "small/small/42");
+        assertThat(refusal).isInstanceOf(OutboxOperationException.class);
     }
 
     @Test
