@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.inbox.InboxKeys.Member;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.PayaraEnlistment;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,6 +58,8 @@ public class BatchTransactions {
             if (!shared.refused) {
                 throw e;
             }
+        } finally {
+            PayaraEnlistment.reset();
         }
         if (!shared.committed && !shared.refused) {
             throw cannotCommit();

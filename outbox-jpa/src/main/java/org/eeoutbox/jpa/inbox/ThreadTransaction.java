@@ -10,6 +10,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.PayaraEnlistment;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,7 @@ public class ThreadTransaction {
     boolean reset() {
         boolean left = exists();
         try {
+            PayaraEnlistment.reset();
             UserTransaction user = demarcation;
             if (user == null) {
                 user = find();

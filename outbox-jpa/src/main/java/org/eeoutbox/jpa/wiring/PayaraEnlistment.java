@@ -63,6 +63,16 @@ public class PayaraEnlistment implements Serializable {
         };
     }
 
+    /**
+     * Call it after a consumer's transaction. A suspension during its completion sets it on the invocation again, and
+     * what the thread writes next would join it and be lost.
+     */
+    public static void reset() {
+        if (SERVER != null) {
+            SERVER.detachEnded();
+        }
+    }
+
     @AroundInvoke
     @Nullable
     Object enlist(InvocationContext call) throws Exception {
@@ -129,6 +139,17 @@ public class PayaraEnlistment implements Serializable {
                 return invocation;
             } catch (ReflectiveOperationException | SystemException e) {
                 throw new IllegalStateException("Cannot pass the transaction to the server's connection pools.", e);
+            }
+        }
+
+        void detachEnded() {
+            try {
+                Object invocation = current.invoke(invocations);
+                if (invocation != null && transactions.getStatus() == Status.STATUS_NO_TRANSACTION) {
+                    detach(invocation);
+                }
+            } catch (ReflectiveOperationException | SystemException e) {
+                throw new IllegalStateException(e);
             }
         }
 

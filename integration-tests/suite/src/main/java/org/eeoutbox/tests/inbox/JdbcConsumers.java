@@ -2,6 +2,9 @@ package org.eeoutbox.tests.inbox;
 
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -30,6 +33,9 @@ public class JdbcConsumers {
 
     @Inject
     Rows rows;
+
+    @Inject
+    Event<Job> jobs;
 
     /** What the typed consumers receive. */
     public record Job(String id, boolean failsOnce) {}
@@ -77,6 +83,22 @@ public class JdbcConsumers {
         rows.writeInNewTransaction(new Job(job.id() + " new", false));
         rows.insertWithoutTransaction(job.id() + " none");
         rows.write(job);
+    }
+
+    /** Consumers of one event are called in the order of their names, on one thread. */
+    @Incoming(CHANNEL)
+    @Transactional
+    public void observed(@ConsumedEvent(type = "observed") Job job) {
+        jobs.fire(job);
+    }
+
+    void suspendDuringCompletion(@Observes(during = TransactionPhase.BEFORE_COMPLETION) Job job) {
+        rows.insertWithoutTransaction(job.id() + " observer");
+    }
+
+    @Incoming(CHANNEL)
+    public void withoutTransaction(@ConsumedEvent(type = "observed") Job job) {
+        rows.insert(job.id());
     }
 
     /** A failure would stop the channel, so this notes whether another transaction can see its row. */

@@ -65,11 +65,19 @@ interface JdbcContract extends InboxFixture {
         }
     }
 
+    @Test
+    default void jdbcDoesNotJoinTheEndedTransactionOfThePreviousConsumer() throws Exception {
+        String id = deliver("observed");
+
+        assertThat(rows(id + " observer")).isEqualTo(1);
+        assertThat(rows(id)).isEqualTo(1);
+    }
+
     default int rows(String id) throws SQLException {
         return count("SELECT COUNT(*) FROM jdbc_effect WHERE id = '" + id + "'");
     }
 
-    /** Returns the id of an event whose first call has failed, and whose second has succeeded. */
+    /** Returns the id of an event that is delivered. A consumer that can fail has done so once. */
     private String deliver(String consumer) throws Exception {
         String id = unique();
         transaction().begin();
