@@ -18,7 +18,7 @@ class RetryDelaysTest {
             new RelayConfig.Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     @ParameterizedTest
-    @CsvSource({"SKIP, 0, 255", "SKIP, 1, 511", "NACK, 0, 255", "NACK, 1, 511", "RETRY, 1, 151", "QUARANTINE, 1, 151"})
+    @CsvSource({"SKIP, 0, 255", "SKIP, 1, 511", "NACK, 0, 255", "NACK, 1, 511", "RETRY, 1, 151", "PARK, 1, 151"})
     void attemptsThatEndTakeFourToNineMinutes(OnFailure onFailure, double jitter, long seconds) {
         RetryDelays delays = new RetryDelays(RetryPolicy.of(DEFAULTS), onFailure, () -> jitter);
 

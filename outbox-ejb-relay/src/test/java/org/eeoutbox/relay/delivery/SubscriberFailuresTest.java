@@ -203,7 +203,7 @@ class SubscriberFailuresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RETRY, set 'outbox.consumer.orders.on-failure'", "QUARANTINE, cannot be parked"})
+    @CsvSource({"RETRY, set 'outbox.consumer.orders.on-failure'", "PARK, cannot be parked"})
     void anEventThatIsRetriedForEverIsLoggedAsAStall(OnFailure action, String text) {
         ChannelSubscriber subscriber = deliver(action, failing(Integer.MAX_VALUE, new IOException()));
 
