@@ -73,6 +73,7 @@ final class StoresServer implements AutoCloseable {
             administration().execute("CREATE DATABASE t" + tenant + " TEMPLATE tenant");
         }
         server.awaitReady(bench("threads"), BOOT);
+        server.awaitReady(server.uri().resolve("health"), BOOT);
     }
 
     private String descriptor(int databases) {
@@ -94,8 +95,11 @@ final class StoresServer implements AutoCloseable {
     void list(int stores) throws InterruptedException {
         Web.get(bench("resize?count=" + stores));
         Instant deadline = Instant.now().plus(BOOT);
-        String health;
-        while (!(health = Web.get(server.uri().resolve("health"))).contains("\"" + stores + " of " + stores + " ")) {
+        while (true) {
+            String health = Web.get(server.uri().resolve("health"));
+            if (health.contains("\"" + stores + " of " + stores + " available")) {
+                return;
+            }
             if (Instant.now().isAfter(deadline)) {
                 throw new IllegalStateException("Not all of " + stores + " stores are available: " + health);
             }
