@@ -83,8 +83,6 @@ final class StoreCluster {
                     .quickStart()
                     .library(DatabaseProduct.POSTGRESQL.driverJar())
                     .systemProperty("stores.count", Integer.toString(tenants.size()))
-                    // Payara's name for a pool whose connections join the transaction on any thread.
-                    .systemProperty("stores.provider-suffix", "__pm")
                     .systemProperty("kafka.bootstrap.servers", broker.bootstrapServers())
                     // A flaky event fails once on each node, and again after each of a run's two kills.
                     .systemProperty("outbox.attempts.max", Integer.toString(size + 3));

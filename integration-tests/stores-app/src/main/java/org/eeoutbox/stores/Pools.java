@@ -10,18 +10,12 @@ import javax.sql.DataSource;
 final class Pools {
 
     private static final String PREFIX = System.getProperty("stores.jndi-prefix", "jdbc/");
-    private static final String PROVIDER_SUFFIX = System.getProperty("stores.provider-suffix", "");
     private static final Map<String, DataSource> BY_NAME = new ConcurrentHashMap<>();
 
     private Pools() {}
 
     static DataSource of(String tenant) {
         return BY_NAME.computeIfAbsent(PREFIX + tenant, Pools::lookUp);
-    }
-
-    /** The same pool, under the name that the persistence provider is to use. */
-    static DataSource forProvider(String tenant) {
-        return of(tenant + PROVIDER_SUFFIX);
     }
 
     private static DataSource lookUp(String name) {

@@ -34,9 +34,7 @@ public class TenantRouting implements SessionCustomizer {
         public Connection connect(Properties properties, Session session) {
             Optional<String> tenant = TenantContext.current();
             try {
-                return tenant.isPresent()
-                        ? Pools.forProvider(tenant.get()).getConnection()
-                        : super.connect(properties, session);
+                return tenant.isPresent() ? Pools.of(tenant.get()).getConnection() : super.connect(properties, session);
             } catch (SQLException e) {
                 throw DatabaseException.sqlException(e, true);
             }
