@@ -32,6 +32,7 @@ class ModulesTest {
                     "org.eeoutbox.operations",
                     "java..",
                     "javax.crypto..",
+                    "javax.sql",
                     "jakarta..",
                     "org.eclipse.microprofile..");
 
