@@ -50,7 +50,7 @@ public final class ArtemisBroker implements BrokerProcess {
             Files.createDirectory(directory.resolve(ArtemisMain.REQUESTS));
             Files.writeString(
                     directory.resolve("broker.xml"),
-                    resource("artemis.xml").replace("@url@", url()).replace("@plugins@", plugins));
+                    resource("artemis.xml").replace("@acceptor@", url()).replace("@plugins@", plugins));
             Files.writeString(directory.resolve("login.config"), resource("artemis-login.config"));
             Files.writeString(directory.resolve("users.properties"), USER + "=" + PASSWORD);
             Files.writeString(directory.resolve("roles.properties"), "clients=" + USER);

@@ -5,7 +5,7 @@
     <jmx-management-enabled>false</jmx-management-enabled>
     <acceptors>
       <!-- So few credits that an AMQP client which loses count of them soon stalls. -->
-      <acceptor name="all">@url@?amqpCredits=20;amqpLowCredits=10</acceptor>
+      <acceptor name="all">@acceptor@?amqpCredits=20;amqpLowCredits=10</acceptor>
     </acceptors>
     <broker-plugins>@plugins@</broker-plugins>
     <security-settings>
