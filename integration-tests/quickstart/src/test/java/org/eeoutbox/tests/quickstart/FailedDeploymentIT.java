@@ -1,7 +1,6 @@
 package org.eeoutbox.tests.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.servlet.ServletContextEvent;
@@ -16,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FailedDeploymentIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @WebListener
     public static class FailingListener implements ServletContextListener {
@@ -35,9 +36,12 @@ class FailedDeploymentIT {
                 .directory(directory.resolve("payara"))
                 .autodeploy()
                 .start()) {
-            assertThat(catchThrowable(() -> server.deploy(war))).isNotNull();
-            await().atMost(Duration.ofMinutes(2))
-                    .until(() -> Files.readString(server.log()).contains("Autodeploy failed"));
+            // PayaraMicro.deploy would end the server at the first error, before the application is cleaned up.
+            Path autodeploy = directory.resolve("payara/root/autodeploy");
+            await().atMost(TIMEOUT).until(() -> Files.readString(server.log()).contains(" ready in "));
+            Files.move(war, Files.createDirectories(autodeploy).resolve("shop.war"));
+            await().atMost(TIMEOUT).until(() -> Files.exists(autodeploy.resolve("shop.war_deployFailed")));
+            server.stop();
 
             assertThat(server.log())
                     .content()
