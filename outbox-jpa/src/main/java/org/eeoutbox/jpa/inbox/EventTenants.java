@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.tenant.TenantCall;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.wiring.JdbcStores;
 import org.eeoutbox.spi.Tenants;
@@ -108,48 +109,10 @@ public class EventTenants {
     /** Whatever the step throws comes out, even if the application's bean catches it. */
     @Nullable
     Object enter(Origin origin, Callable<@Nullable Object> step) throws Exception {
-        Entry entry = new Entry(step);
-        bean().runAs(origin.tenant().orElseThrow(), entry);
-        return entry.result();
+        return new TenantCall(bean(), origin.tenant().orElseThrow(), OutboxConfigurationException::new).run(step::call);
     }
 
     private Tenants bean() {
         return stores.tenants().orElseThrow();
-    }
-
-    private static final class Entry implements Runnable {
-        private final Callable<@Nullable Object> step;
-        private boolean ended;
-        private @Nullable Object result;
-        private @Nullable Throwable failure;
-
-        Entry(Callable<@Nullable Object> step) {
-            this.step = step;
-        }
-
-        @Override
-        public void run() {
-            try {
-                result = step.call();
-            } catch (Exception | Error e) {
-                failure = e;
-            }
-            ended = true;
-        }
-
-        @Nullable
-        Object result() throws Exception {
-            if (!ended) {
-                throw new OutboxConfigurationException(
-                        "Tenants.runAs() returned without having run its call. Run it once, on the calling thread.");
-            }
-            if (failure instanceof Exception e) {
-                throw e;
-            }
-            if (failure instanceof Error e) {
-                throw e;
-            }
-            return result;
-        }
     }
 }

@@ -5,13 +5,10 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.lang.reflect.Method;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
@@ -50,8 +47,6 @@ public class IdempotentInterceptor {
     @Inject
     private OutboxExtension outbox;
 
-    private final Map<Method, IdempotentMethod> methods = new ConcurrentHashMap<>();
-
     /** For CDI. */
     public IdempotentInterceptor() {}
 
@@ -62,7 +57,7 @@ public class IdempotentInterceptor {
         if (dispatched.isPresent()) {
             return typed(call, dispatched.get());
         }
-        IdempotentMethod method = methods.computeIfAbsent(call.getMethod(), IdempotentMethod::of);
+        IdempotentMethod method = tenants.method(call);
         if (method.takesMessage()) {
             return acknowledged(call, method);
         }

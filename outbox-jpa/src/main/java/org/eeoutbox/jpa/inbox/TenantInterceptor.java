@@ -8,6 +8,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.jpa.capture.OutboxExtension;
@@ -60,12 +61,33 @@ public class TenantInterceptor {
         boolean activated = request.activate();
         try {
             Optional<Origin> other = transaction.exists() ? Optional.empty() : toEnter(call);
-            return other.isPresent() ? tenants.enter(other.get(), call::proceed) : call.proceed();
+            return other.isPresent() ? proceedAs(other.get(), call) : call.proceed();
         } finally {
             if (activated) {
                 request.deactivate();
             }
             requests.destroy(request);
+        }
+    }
+
+    /** If the tenant cannot be entered, no later interceptor runs that could nack the message. */
+    private @Nullable Object proceedAs(Origin origin, InvocationContext call) throws Exception {
+        AtomicBoolean entered = new AtomicBoolean();
+        try {
+            return tenants.enter(origin, () -> {
+                entered.set(true);
+                return call.proceed();
+            });
+        } catch (RuntimeException e) {
+            if (entered.get()) {
+                throw e;
+            }
+            IdempotentMethod method = tenants.method(call);
+            deliveries.add(method.consumer(), Kind.FAILED);
+            if (!method.takesMessage()) {
+                throw e;
+            }
+            return IncomingMessage.of(method.carrier(call.getParameters())).reject(e);
         }
     }
 

@@ -27,6 +27,9 @@ import org.hibernate.engine.jdbc.connections.spi.AbstractDataSourceBasedMultiTen
 /** An application in which Hibernate routes some tenants to databases of their own. */
 public final class RoutedShop {
 
+    /** A tenant for which the bean enters globex instead. */
+    static final String MISTAKEN = "hooli";
+
     static final ThreadLocal<String> TENANT = new ThreadLocal<>();
     static final Map<String, DataSource> ROUTES = new ConcurrentHashMap<>();
     static final Map<String, DataSource> LISTED = new ConcurrentHashMap<>();
@@ -107,7 +110,7 @@ public final class RoutedShop {
 
         @Override
         public void runAs(String tenant, Runnable call) {
-            as(tenant, call);
+            as(tenant.equals(MISTAKEN) ? "globex" : tenant, call);
         }
 
         @Override

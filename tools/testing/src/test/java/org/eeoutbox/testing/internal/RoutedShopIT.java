@@ -263,6 +263,19 @@ class RoutedShopIT {
     }
 
     @Test
+    void aMethodDoesNotRunIfTheBeanEntersAnotherTenant() throws Exception {
+        deploy(Map.of());
+        List<String> answers = new ArrayList<>();
+
+        assertThatThrownBy(() -> bean(Consumers.class).onEvent(foreign(RoutedShop.MISTAKEN, "1", 1)))
+                .hasMessageContaining("'hooli' has not made it the current tenant");
+        deliver(foreign(RoutedShop.MISTAKEN, "2", 1), answers);
+
+        assertThat(answers).containsExactly("nack");
+        assertThat(invoices(shared())).isEmpty();
+    }
+
+    @Test
     void theBeanHasARequestContextOnAConnectorsThread() throws Exception {
         deploy(Map.of());
         Consumers consumers = bean(Consumers.class);
