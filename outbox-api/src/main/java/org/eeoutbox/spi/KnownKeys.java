@@ -29,6 +29,10 @@ public final class KnownKeys {
     private static final Pattern OF_KUBERNETES =
             Pattern.compile("[A-Z0-9_]+_(SERVICE_HOST|(SERVICE_)?PORT(_[A-Z0-9_]+)?)");
 
+    /** What outboxctl reads, often in the shell that also starts the application or its tests. */
+    private static final List<String> OF_OUTBOXCTL =
+            List.of("OUTBOX_URL", "OUTBOX_USER", "OUTBOX_PASSWORD", "OUTBOX_DRIVER");
+
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
             Pattern.compile("OUTBOX_(CHANNEL_.+_(FORMAT|MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
@@ -162,6 +166,7 @@ public final class KnownKeys {
     private static boolean isKnownVariable(String variable) {
         return KEYS.stream().anyMatch(key -> variable(key).equals(variable))
                 || VARIABLE.matcher(variable).matches()
+                || OF_OUTBOXCTL.contains(variable)
                 || OF_KUBERNETES.matcher(variable).matches();
     }
 }

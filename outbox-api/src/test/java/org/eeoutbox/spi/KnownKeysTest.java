@@ -52,6 +52,13 @@ class KnownKeysTest {
         assertThat(strangers("OUTBOX_SHARD")).singleElement().asString().contains("'outbox.shards'");
     }
 
+    @Test
+    void theVariablesOfOutboxctlAreNoMistake() {
+        assertThat(List.of("OUTBOX_URL", "OUTBOX_USER", "OUTBOX_PASSWORD", "OUTBOX_DRIVER"))
+                .allSatisfy(variable -> assertThat(strangers(variable)).isEmpty());
+        assertThat(KnownKeys.strangers(config(Map.of("outbox.url", "1")))).hasSize(1);
+    }
+
     /** Payara lists it as it is written. */
     @Test
     void aVariableAloneDoesNotMapAClass() {

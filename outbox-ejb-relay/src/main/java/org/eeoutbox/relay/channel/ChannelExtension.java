@@ -32,6 +32,7 @@ import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
+import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.Publisher;
@@ -174,7 +175,10 @@ public class ChannelExtension implements Extension {
                 consumerBeans::names,
                 RelayLog.CHANNEL_SETTING::log);
         plan = new ChannelPlanner(facts).refine(plan, late);
-        plan.notices().forEach(Notice::log);
+        // The kit cannot know which connector the server will use.
+        plan.notices().stream()
+                .filter(notice -> connects || notice.message() != ConsumerLog.CONNECTOR_WARNING)
+                .forEach(Notice::log);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
             direct.open(plan, facts.config(), beans);

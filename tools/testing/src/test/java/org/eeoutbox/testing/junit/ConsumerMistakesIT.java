@@ -107,6 +107,18 @@ class ConsumerMistakesIT {
         container.close();
     }
 
+    @Test
+    void theKitDoesNotWarnOfAConnectorThatTheServerMayNotHave() throws Exception {
+        start(
+                Leaking.class,
+                Map.of(
+                        "mp.messaging.outgoing.orders.connector", "outbox-kafka",
+                        "mp.messaging.outgoing.orders.bootstrap.servers", "localhost:1",
+                        "outbox.consumer.orders.concurrency", "4"));
+
+        assertThat(String.join("", log)).contains("orders-loopback").doesNotContain("OUTBOX-345");
+    }
+
     private static Envelope encrypted(String mode, String version) {
         byte[] json = ("{\"s3cret\":\"" + mode + "\"}").getBytes(StandardCharsets.UTF_8);
         AesGcmProtector keys = AesGcmProtector.of(ConfigProvider.getConfig()).orElseThrow();
