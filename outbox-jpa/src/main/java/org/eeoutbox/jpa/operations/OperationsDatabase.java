@@ -63,4 +63,9 @@ public final class OperationsDatabase {
     public List<String> channels() {
         return transactions.run("list the channels", Session::channels);
     }
+
+    /** Whether a sample of the stored events shows that the application has tenants. */
+    public boolean hasTenants() {
+        return transactions.run("look for tenants", session -> new Tenancy(false).isInUse(session.sql()));
+    }
 }

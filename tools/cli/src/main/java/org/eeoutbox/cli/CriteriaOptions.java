@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import picocli.CommandLine.Option;
@@ -69,6 +70,13 @@ final class CriteriaOptions {
 
     Optional<String> channel() {
         return Optional.ofNullable(channel);
+    }
+
+    /** Whether an aggregate id is given that cannot be a tenant's. */
+    boolean hasIdWithoutTenant() {
+        return tenant == null
+                && aggregateId != null
+                && TenantNames.tenantIn(aggregateId).isEmpty();
     }
 
     /** How times without a zone were read. */

@@ -2,6 +2,7 @@ package org.eeoutbox.cli;
 
 import java.util.List;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxOperations;
@@ -48,7 +49,14 @@ abstract class DatabaseCommand extends BaseCommand {
         DataSource source = database.dataSource(environment(), false);
         OperationsDatabase outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
         OutboxOperations operations = outbox.as(actor(), namesTenant());
-        criteria().channel().ifPresent(channel -> warnIfUnknown(channel, outbox.channels()));
+        criteria().channel().ifPresent(channel -> {
+            List<String> known = outbox.channels();
+            warnIfUnknown(channel, known);
+            nameParked(channel, known);
+        });
+        if (criteria().hasIdWithoutTenant() && outbox.hasTenants()) {
+            tell("outboxctl: --aggregate-id matches no event of a tenant unless you add --tenant.");
+        }
         return run(operations, isJson() ? new JsonReport(out()) : new TableReport(out()));
     }
 
@@ -57,6 +65,16 @@ abstract class DatabaseCommand extends BaseCommand {
         if (!known.contains(channel)) {
             tell(Texts.lines("outboxctl: no relay has registered the channel '" + channel + "'. Known channels: "
                     + (known.isEmpty() ? "none" : String.join(", ", known)) + "."));
+        }
+    }
+
+    private void nameParked(String channel, List<String> known) {
+        List<String> parked = known.stream()
+                .filter(name -> name.startsWith(channel + Parking.SEPARATOR))
+                .toList();
+        if (!parked.isEmpty()) {
+            tell(Texts.lines("outboxctl: this does not include parked events. For those, use --channel "
+                    + String.join(" or ", parked) + "."));
         }
     }
 

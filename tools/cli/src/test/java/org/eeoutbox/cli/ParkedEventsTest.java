@@ -79,6 +79,13 @@ class ParkedEventsTest {
     }
 
     @Test
+    void aFilterOnTheOriginalsChannelNamesTheParkedOne() {
+        assertThat(run("republish --channel orders --reason r --dry-run").err())
+                .contains("use --channel orders@billing.");
+        assertThat(run("find --channel orders@billing").err()).isEmpty();
+    }
+
+    @Test
     void eraseTakesTheOriginalsChannel() throws SQLException {
         change("erase orders order ann --include-unpublished --yes");
         assertThat(sql.strings("SELECT channel FROM outbox_waiting UNION SELECT channel FROM outbox_blocked"))

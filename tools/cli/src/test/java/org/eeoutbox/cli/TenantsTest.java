@@ -68,6 +68,17 @@ class TenantsTest {
     }
 
     @Test
+    void aPlainIdWithoutATenantGetsAHint() throws SQLException {
+        assertThat(run("find --aggregate-id 42").err()).contains("add --tenant");
+        assertThat(run("scheduled --aggregate-id 42").err()).contains("add --tenant");
+        assertThat(run("find --aggregate-id 42 --tenant acme").err()).isEmpty();
+        assertThat(run("find --aggregate-id acme/42").err()).isEmpty();
+
+        sql.update("UPDATE outbox_quarantine SET aggregateid = '42', headers = NULL");
+        assertThat(run("find --aggregate-id 42").err()).isEmpty();
+    }
+
+    @Test
     void aTenantIsFilterEnoughForABulkAction() throws SQLException {
         assertThat(run("discard --tenant= --reason r --yes").exitCode()).isEqualTo(2);
         assertThat(run("discard --tenant acme --reason r --yes").exitCode()).isZero();
