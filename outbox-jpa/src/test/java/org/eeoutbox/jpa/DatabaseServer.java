@@ -12,7 +12,7 @@ import org.eeoutbox.jpa.store.TableNames;
 
 /**
  * A database that is set up as docs/production.md says: the tables' owner is no superuser, everybody else has only the
- * roles of roles.sql, and connections have a read timeout. Data sources are unpooled.
+ * roles of roles.sql, and connections have a read timeout. Data sources are unpooled by default.
  */
 public interface DatabaseServer extends AutoCloseable {
 

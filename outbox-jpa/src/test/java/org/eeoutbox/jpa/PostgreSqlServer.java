@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /** One test class's PostgreSQL. The relay's role owns the history, so the relay's user creates the partitions. */
 public final class PostgreSqlServer implements DatabaseServer {
@@ -21,6 +24,8 @@ public final class PostgreSqlServer implements DatabaseServer {
 
     private final EmbeddedPostgres postgres;
     private final Set<String> users = new HashSet<>();
+    private final Map<String, JdbcConnectionPool> pools = new ConcurrentHashMap<>();
+    private boolean pooled;
 
     private PostgreSqlServer(EmbeddedPostgres postgres) {
         this.postgres = postgres;
@@ -47,6 +52,16 @@ public final class PostgreSqlServer implements DatabaseServer {
         }
     }
 
+    /**
+     * Starts a server whose users have pools, since a new session costs more than most tests' statements. Not for tests
+     * that end sessions or read their statistics. A data source is valid until the next {@link #reset}.
+     */
+    public static PostgreSqlServer startPooled() {
+        PostgreSqlServer server = start();
+        server.pooled = true;
+        return server;
+    }
+
     /** For other databases, users and connection properties. */
     public EmbeddedPostgres embedded() {
         return postgres;
@@ -54,7 +69,7 @@ public final class PostgreSqlServer implements DatabaseServer {
 
     @Override
     public DataSource superuser() {
-        return postgres.getPostgresDatabase();
+        return pooled ? connect("postgres", Duration.ZERO) : postgres.getPostgresDatabase();
     }
 
     @Override
@@ -87,11 +102,29 @@ public final class PostgreSqlServer implements DatabaseServer {
     }
 
     private DataSource connect(String user, Duration readTimeout) {
+        String url = postgres.getJdbcUrl(user, DATABASE) + "&socketTimeout=" + readTimeout.toSeconds();
+        if (pooled) {
+            return pools.computeIfAbsent(url, PostgreSqlServer::pool);
+        }
         return postgres.getDatabase(user, DATABASE, Map.of("socketTimeout", Long.toString(readTimeout.toSeconds())));
+    }
+
+    private static JdbcConnectionPool pool(String url) {
+        PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
+        source.setUrl(url);
+        JdbcConnectionPool pool = JdbcConnectionPool.create(source);
+        pool.setMaxConnections(Integer.MAX_VALUE);
+        return pool;
+    }
+
+    private void closePools() {
+        pools.values().forEach(JdbcConnectionPool::dispose);
+        pools.clear();
     }
 
     @Override
     public void reset() {
+        closePools();
         execute(
                 superuser(),
                 "DROP SCHEMA public CASCADE",
@@ -101,6 +134,7 @@ public final class PostgreSqlServer implements DatabaseServer {
 
     @Override
     public void close() {
+        closePools();
         try {
             postgres.close();
         } catch (IOException e) {

@@ -11,7 +11,7 @@ class PostgreSqlInboxIT extends InboxContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
     }
 
     @AfterAll

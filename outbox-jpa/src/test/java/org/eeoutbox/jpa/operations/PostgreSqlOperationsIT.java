@@ -22,7 +22,7 @@ class PostgreSqlOperationsIT extends BulkContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
     }
 
     @AfterAll

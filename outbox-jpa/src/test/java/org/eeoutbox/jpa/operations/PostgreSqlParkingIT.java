@@ -13,7 +13,7 @@ class PostgreSqlParkingIT extends TenantContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
     }
 
     @Override

@@ -14,7 +14,7 @@ class PostgreSqlStepsIT extends ErasureContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
     }
 
     @Override

@@ -20,7 +20,7 @@ class PostgreSqlSequenceIT extends SequenceContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 class PostgreSqlUpgradeIT extends UpgradeContract {
 
     @AutoClose
-    private static final PostgreSqlServer SERVER = PostgreSqlServer.start();
+    private static final PostgreSqlServer SERVER = PostgreSqlServer.startPooled();
 
     PostgreSqlUpgradeIT() {
         super("postgresql");
