@@ -14,7 +14,6 @@
   <description>What runs on the servers that bin/faults breaks.</description>
 
   <properties>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -147,6 +147,14 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <!-- FaultsIT deploys this, so a parallel build must finish it first. -->
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-faults-app</artifactId>
+      <version>${project.version}</version>
+      <type>war</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
