@@ -12,7 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -140,7 +139,7 @@ class PublishedArtifactsIT {
                 .filteredOn(module -> !module.endsWith("-parent"))
                 .containsExactlyInAnyOrderElementsOf(bom);
         assertThat(bom)
-                .filteredOn(module -> !Set.of("outbox-bom", "outbox-ra-rar").contains(module))
+                .filteredOn(module -> !module.equals("outbox-bom"))
                 .allSatisfy(module -> assertThat(group.resolve(module).resolve(VERSION))
                         .isDirectoryContaining("glob:**-sources.jar")
                         .isDirectoryContaining("glob:**-javadoc.jar"));
