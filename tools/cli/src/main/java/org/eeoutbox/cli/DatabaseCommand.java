@@ -36,6 +36,11 @@ abstract class DatabaseCommand extends BaseCommand {
         return false;
     }
 
+    /** Whether to point to the parked events that a channel filter leaves out. Replaying those too would repeat events. */
+    boolean suitsParkedEvents() {
+        return false;
+    }
+
     abstract int run(OutboxOperations operations, Report report);
 
     @Override
@@ -52,7 +57,9 @@ abstract class DatabaseCommand extends BaseCommand {
         criteria().channel().ifPresent(channel -> {
             List<String> known = outbox.channels();
             warnIfUnknown(channel, known);
-            nameParked(channel, known);
+            if (suitsParkedEvents()) {
+                nameParked(channel, known);
+            }
         });
         if (criteria().hasIdWithoutTenant() && outbox.hasTenants()) {
             tell("outboxctl: --aggregate-id matches no event of a tenant unless you add --tenant.");

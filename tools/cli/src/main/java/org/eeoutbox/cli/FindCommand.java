@@ -33,6 +33,11 @@ final class FindCommand extends DatabaseCommand {
     }
 
     @Override
+    boolean suitsParkedEvents() {
+        return true;
+    }
+
+    @Override
     int run(OutboxOperations operations, Report report) {
         report.page(Names.of(state), operations.find(criteria.in(state), limit, Optional.ofNullable(after)));
         return 0;

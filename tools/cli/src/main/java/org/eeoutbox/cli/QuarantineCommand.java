@@ -42,6 +42,11 @@ abstract class QuarantineCommand extends ChangeCommand {
     }
 
     @Override
+    boolean suitsParkedEvents() {
+        return true;
+    }
+
+    @Override
     void check() {
         super.check();
         int ways = (ids.isEmpty() ? 0 : 1) + (criteria.isEmpty() ? 0 : 1) + (all ? 1 : 0);

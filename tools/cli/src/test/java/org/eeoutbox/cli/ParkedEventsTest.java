@@ -82,7 +82,12 @@ class ParkedEventsTest {
     void aFilterOnTheOriginalsChannelNamesTheParkedOne() {
         assertThat(run("republish --channel orders --reason r --dry-run").err())
                 .contains("use --channel orders@billing.");
+        assertThat(run("find --channel orders").err()).contains("use --channel orders@billing.");
         assertThat(run("find --channel orders@billing").err()).isEmpty();
+        assertThat(run("replay --channel orders --from 2026-01-01 --until now --reason r --dry-run")
+                        .err())
+                .contains("no relay has registered")
+                .doesNotContain("use --channel");
     }
 
     @Test
