@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param local whether there is no broker
  * @param concurrency null for the default
  * @param batchSize null for the default
- * @param onFailure {@code retry} or {@code quarantine}; null for the default
+ * @param onFailure {@code retry}, or {@code park} or its older spelling {@code quarantine}; null for the default
  * @param mirror whether a third consumer runs without the inbox
  */
 @NullMarked
@@ -52,7 +52,7 @@ record Consumers(
     }
 
     boolean parkEvents() {
-        return "quarantine".equals(onFailure);
+        return "park".equals(onFailure) || "quarantine".equals(onFailure);
     }
 
     /** Whether other aggregates have to go on. By default, a broker's channel processes one event at a time. */

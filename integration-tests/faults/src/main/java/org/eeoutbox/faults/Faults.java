@@ -59,7 +59,7 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--batch-size", description = "Their most events per transaction.")
     private Integer batchSize;
 
-    @Option(names = "--on-failure", description = "Their failure policy: retry, quarantine.")
+    @Option(names = "--on-failure", description = "Their failure policy: retry, park.")
     private String onFailure;
 
     @Option(names = "--connector", description = "The Kafka connector: smallrye-kafka, outbox-kafka.")
@@ -147,9 +147,9 @@ public final class Faults implements Callable<Integer> {
         if (batchSize != null && (batchSize < 1 || batchSize > 1000)) {
             throw new ParameterException(spec.commandLine(), "--batch-size takes a number from 1 to 1000");
         }
-        if (onFailure != null && !onFailure.matches("retry|quarantine")) {
+        if (onFailure != null && !onFailure.matches("retry|park|quarantine")) {
             throw new ParameterException(
-                    spec.commandLine(), "--on-failure takes retry or quarantine, not '" + onFailure + "'");
+                    spec.commandLine(), "--on-failure takes retry or park, not '" + onFailure + "'");
         }
         if (withoutInbox && !broker.equals("kafka")) {
             throw new ParameterException(spec.commandLine(), "--without-inbox needs --broker kafka");

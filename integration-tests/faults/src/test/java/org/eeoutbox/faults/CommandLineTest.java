@@ -18,7 +18,7 @@ class CommandLineTest {
             --concurrency 0         | --concurrency takes a number from 1 to 256
             --batch-size 0          | --batch-size takes a number from 1 to 1000
             --soak 1m --batch-size 5 | --soak has no consumers
-            --on-failure skip       | --on-failure takes retry or quarantine, not 'skip'
+            --on-failure skip       | --on-failure takes retry or park, not 'skip'
             --soak 1m --broker local | --soak has no consumers
             --without-inbox --broker jms | --without-inbox needs --broker kafka
             --db oracle             | --db takes postgresql, mariadb or mysql, not 'oracle'
