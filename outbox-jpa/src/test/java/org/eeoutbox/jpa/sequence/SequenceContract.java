@@ -192,7 +192,9 @@ abstract class SequenceContract {
 
     /** A query that finds a row while capture waits for a counter. */
     String waitingCapture() {
-        return "SELECT 1 FROM information_schema.processlist WHERE db = DATABASE() AND info LIKE 'INSERT INTO %aggregate%'";
+        // MariaDB's driver puts the query timeout in front of the statement.
+        return "SELECT 1 FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID()"
+                + " AND info LIKE '%INSERT INTO %aggregate%'";
     }
 
     @Test
