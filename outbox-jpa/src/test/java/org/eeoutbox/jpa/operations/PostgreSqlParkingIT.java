@@ -13,7 +13,7 @@ class PostgreSqlParkingIT extends TenantContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.startPooled();
+        postgres = PostgreSqlServer.start();
     }
 
     @Override

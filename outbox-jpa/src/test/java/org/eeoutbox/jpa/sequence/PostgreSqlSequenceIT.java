@@ -20,7 +20,7 @@ class PostgreSqlSequenceIT extends SequenceContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.startPooled();
+        postgres = PostgreSqlServer.start();
     }
 
     @Override
