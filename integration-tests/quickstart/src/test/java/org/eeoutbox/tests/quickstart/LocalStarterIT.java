@@ -33,7 +33,10 @@ class LocalStarterIT {
                     .withResource(GettingStarted.CONFIG, GettingStarted.kafkaConfig(kafka.bootstrapServers()));
 
             server.run(war.path(), directory, (uri, log) -> {
-                server.assertDeliversThroughKafka(uri, log);
+                // The tutorial's channel parks events, for which each server's own connector has limits.
+                boolean serversConnector = server.name().endsWith("WITH_MESSAGING");
+                String[] warnings = serversConnector ? new String[] {"OUTBOX-345"} : new String[0];
+                new ShopClient(uri.resolve("shop/api/")).assertDeliversWithWarnings(log, warnings);
 
                 try (KafkaTopic topic = kafka.topic("orders")) {
                     assertThat(topic.await(1, record -> true))
@@ -43,7 +46,7 @@ class LocalStarterIT {
                 // A server's own Reactive Messaging keeps reading the application's topic.
                 assertThat(Files.readString(log).contains("OUTBOX-520"))
                         .as("outbox-kafka consumes")
-                        .isEqualTo(!server.name().endsWith("WITH_MESSAGING"));
+                        .isEqualTo(!serversConnector);
             });
         }
     }
