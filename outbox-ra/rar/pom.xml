@@ -12,6 +12,11 @@
   <name>EE Outbox resource adapter archive</name>
   <description>The resource adapter with PostgreSQL's driver, to be deployed beside the application.</description>
 
+  <properties>
+    <!-- For the manifests of the jars that stand in for sources and Javadoc. -->
+    <automatic.module.name>org.eeoutbox.ra.rar</automatic.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>
