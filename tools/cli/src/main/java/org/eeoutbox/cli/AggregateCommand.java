@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
 import java.util.List;
+import java.util.Optional;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -27,6 +28,11 @@ abstract class AggregateCommand extends ChangeCommand {
     private TenantOption tenant;
 
     abstract Outcome decide(OutboxOperations operations, AggregateKey aggregate, Intent intent);
+
+    @Override
+    Optional<String> aggregateChannel() {
+        return Optional.of(channel);
+    }
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {

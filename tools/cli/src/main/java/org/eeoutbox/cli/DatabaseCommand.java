@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
@@ -41,6 +42,11 @@ abstract class DatabaseCommand extends BaseCommand {
         return false;
     }
 
+    /** The channel of the one aggregate that the command changes. */
+    Optional<String> aggregateChannel() {
+        return Optional.empty();
+    }
+
     abstract int run(OutboxOperations operations, Report report);
 
     @Override
@@ -58,13 +64,17 @@ abstract class DatabaseCommand extends BaseCommand {
             List<String> known = outbox.channels();
             warnIfUnknown(channel, known);
             if (suitsParkedEvents()) {
-                nameParked(channel, known);
+                nameParked(channel, known, "--channel");
             }
         });
         if (criteria().hasIdWithoutTenant() && outbox.hasTenants()) {
             tell("outboxctl: --aggregate-id matches no event of a tenant unless you add --tenant.");
         }
-        return run(operations, isJson() ? new JsonReport(out()) : new TableReport(out()));
+        int exitCode = run(operations, isJson() ? new JsonReport(out()) : new TableReport(out()));
+        if (exitCode == Outboxctl.NOT_DONE) {
+            aggregateChannel().ifPresent(channel -> nameParked(channel, outbox.channels(), "the channel"));
+        }
+        return exitCode;
     }
 
     /** Only a warning: a channel can have events before a relay registers it. */
@@ -75,12 +85,12 @@ abstract class DatabaseCommand extends BaseCommand {
         }
     }
 
-    private void nameParked(String channel, List<String> known) {
+    private void nameParked(String channel, List<String> known, String argument) {
         List<String> parked = known.stream()
                 .filter(name -> name.startsWith(channel + Parking.SEPARATOR))
                 .toList();
         if (!parked.isEmpty()) {
-            tell(Texts.lines("outboxctl: this does not include parked events. For those, use --channel "
+            tell(Texts.lines("outboxctl: this does not include parked events. For those, use " + argument + " "
                     + String.join(" or ", parked) + "."));
         }
     }

@@ -17,6 +17,8 @@ import org.eeoutbox.operations.ParkedEvent;
 final class TableReport implements Report {
 
     private static final int LONGEST_CELL = 60;
+    // A consumer's error begins with its method and the exception's class. As the last column, it shifts no other.
+    private static final int LONGEST_ERROR = 200;
 
     private static final List<String> HEADER =
             List.of("ID", "CHANNEL", "AGGREGATE", "SEQUENCE", "TYPE", "SINCE", "WAITING", "ATTEMPTS", "ERROR");
@@ -59,7 +61,9 @@ final class TableReport implements Report {
                 event.since().toString(),
                 event.waiting().map(waiting -> cell(waiting(waiting))).orElse(""),
                 event.failure().map(failure -> "" + failure.attempts()).orElse(""),
-                event.failure().map(failure -> cell(problem(event, failure))).orElse(""));
+                event.failure()
+                        .map(failure -> Texts.cell(problem(event, failure), LONGEST_ERROR))
+                        .orElse(""));
     }
 
     private static String problem(EventInfo event, EventInfo.Failure failure) {

@@ -91,6 +91,22 @@ class ParkedEventsTest {
     }
 
     @Test
+    void aChangeThatFindsNothingOnTheOriginalsChannelNamesTheParkedOne() {
+        for (String command : new String[] {"release orders order ann", "skip --yes orders order ann " + COPY}) {
+            Answer answer = run(command + " --reason r");
+            assertThat(answer.exitCode()).isEqualTo(1);
+            assertThat(answer.err()).contains("use the channel orders@billing.");
+        }
+    }
+
+    @Test
+    void theListShowsTheErrorBehindTheConsumersName() throws SQLException {
+        String error = "InvoiceConsumer.onOrderPlaced: java.lang.IllegalStateException: The customer has no address";
+        sql.update("UPDATE outbox_waiting SET error = ?", error);
+        assertThat(run("find --state waiting").out()).contains(error);
+    }
+
+    @Test
     void eraseTakesTheOriginalsChannel() throws SQLException {
         change("erase orders order ann --include-unpublished --yes");
         assertThat(sql.strings("SELECT channel FROM outbox_waiting UNION SELECT channel FROM outbox_blocked"))
