@@ -133,15 +133,15 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
      */
     public Optional<String> createAtStartup(String alternatives) throws SQLException {
         if (check(false, alternatives).isPresent()) {
-            return migrateAtStartup(alternatives, REQUIRED_ATTEMPTS);
+            return isInTransaction() ? check(true, alternatives) : migrate(alternatives, REQUIRED_ATTEMPTS);
         }
         if (pending().isEmpty()) {
             return Optional.empty();
         }
         String cause = " inside a transaction.";
         try {
-            if (connection.getAutoCommit()) {
-                return migrateAtStartup(alternatives, OPTIONAL_ATTEMPTS);
+            if (!isInTransaction()) {
+                return migrate(alternatives, OPTIONAL_ATTEMPTS);
             }
         } catch (SQLException e) {
             cause = SqlErrors.describe(e);
@@ -153,25 +153,22 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         return Optional.empty();
     }
 
-    private Optional<String> migrateAtStartup(String alternatives, int attempts) throws SQLException {
-        return mayBeginTransaction()
-                ? new MigrationAttempts(connection, dialect)
-                        .run(sql -> check(true, alternatives), failed -> failed < attempts)
-                : check(true, alternatives);
+    private Optional<String> migrate(String alternatives, int attempts) throws SQLException {
+        return new MigrationAttempts(connection, dialect)
+                .run(sql -> check(true, alternatives), failed -> failed < attempts);
     }
 
-    /** Within a JTA transaction, Open Liberty reports auto-commit but refuses to change it. */
-    private boolean mayBeginTransaction() throws SQLException {
+    /** Within a JTA transaction, Open Liberty reports auto-commit, but refuses to turn it on, as JDBC requires. */
+    private boolean isInTransaction() throws SQLException {
         if (!connection.getAutoCommit()) {
-            return false;
+            return true;
         }
         try {
-            connection.setAutoCommit(false);
-        } catch (SQLException inJtaTransaction) {
+            connection.setAutoCommit(true);
             return false;
+        } catch (SQLException inJtaTransaction) {
+            return true;
         }
-        connection.setAutoCommit(true);
-        return true;
     }
 
     /**
