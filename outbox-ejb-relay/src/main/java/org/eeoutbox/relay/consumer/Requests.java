@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.eeoutbox.internal.tenant.TenantCall.Work;
 import org.jspecify.annotations.Nullable;
 
 /** Provides CDI's request context on threads that have none. Thread-safe. */
@@ -31,7 +32,7 @@ final class Requests {
     }
 
     /** Uses the thread's request if it has one, and otherwise a new one. */
-    <T, E extends Exception> T within(TenantScope.Work<T, E> work) throws E {
+    <T, E extends Exception> T within(Work<T, E> work) throws E {
         try (Request request = new Request()) {
             request.controller.activate();
             return work.run();

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.consumer;
 
 import java.util.Optional;
 import org.eeoutbox.internal.tenant.TenantCall;
+import org.eeoutbox.internal.tenant.TenantCall.Work;
 import org.eeoutbox.spi.Tenants;
 
 /**
@@ -12,7 +13,7 @@ record RunAs(Tenants tenants, Requests requests, String tenant) implements Tenan
 
     @Override
     public <T, E extends Exception> T call(Work<T, E> work) throws E {
-        return requests.within(() -> new TenantCall(tenants, tenant, TenantException::new).<T, E>run(work::run));
+        return requests.within(() -> new TenantCall(tenants, tenant, TenantException::new).run(work));
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.consumer;
 
+import org.eeoutbox.internal.tenant.TenantCall.Work;
+
 /** Runs the application's code, and whatever uses its persistence unit, as the tenant of one event. Thread-safe. */
 public interface TenantScope {
 
@@ -10,13 +12,6 @@ public interface TenantScope {
             return work.run();
         }
     };
-
-    /** What needs the tenant. */
-    @FunctionalInterface
-    interface Work<T, E extends Exception> {
-        /** Does the work. */
-        T run() throws E;
-    }
 
     /** A step of a batch has left the tenant, as an interceptor does that clears it after the call. */
     final class Left extends RuntimeException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.tenant.TenantCall.Work;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 import org.junit.jupiter.api.Test;
 
