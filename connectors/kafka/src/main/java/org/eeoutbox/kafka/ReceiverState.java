@@ -89,7 +89,8 @@ final class ReceiverState {
         failing(
                 "unreachable",
                 "The coordinator of the group '" + settings.group() + "' does not respond, or the group is still"
-                        + " rebalancing. Check the brokers, 'bootstrap.servers' and 'security.protocol'."
+                        + " rebalancing, as it does for up to 'session.timeout.ms' after a member has crashed. If this"
+                        + " lasts, check the brokers, 'bootstrap.servers' and 'security.protocol'."
                         + (cause == null ? "" : " The last commit failed with " + cause),
                 null);
     }
