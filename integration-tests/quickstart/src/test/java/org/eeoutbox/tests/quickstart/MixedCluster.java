@@ -45,6 +45,11 @@ final class MixedCluster {
             return this == OLD ? NEW : OLD;
         }
 
+        /** With equal intervals, one node could win every retry. Payara's timers fire at most once a second. */
+        String heartbeat() {
+            return this == OLD ? "1000ms" : "1300ms";
+        }
+
         /** Of its WAR, its topic and its group. */
         String id() {
             return name().toLowerCase(Locale.ROOT);
@@ -64,14 +69,13 @@ final class MixedCluster {
             </persistence>
             """;
 
-    /** Both nodes poll often, so that either may get a retry. */
     private static final String CONFIG = """
             node=%1$s
             outbox.schema=%2$s
             outbox.attempts.max=1000
             outbox.attempts.min-delay=100ms
             outbox.attempts.max-delay=300ms
-            outbox.relay.heartbeat=100ms
+            outbox.relay.heartbeat=%4$s
             outbox.consumer.payments.on-failure=quarantine
             outbox.consumer.charges.on-failure=quarantine
             outbox.inbox.billing.order=reject
@@ -125,7 +129,9 @@ final class MixedCluster {
                 .withClass(ParcelApi.class)
                 .withClass(Payments.class)
                 .withResource("META-INF/persistence.xml", UNIT)
-                .withResource(GettingStarted.CONFIG, CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers()));
+                .withResource(
+                        GettingStarted.CONFIG,
+                        CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat()));
         if (node == Node.OLD) {
             for (String module : List.of("api", "jpa", "ejb-relay")) {
                 war.withLibrary(RELEASED_JARS.resolve("outbox-" + module + ".jar"));
