@@ -53,9 +53,10 @@ abstract class EarContract extends EarFixture {
         assertThat(journal("held")).containsExactlyInAnyOrder(CHANGES);
     }
 
+    /** Has a name of its own: Open Liberty finds no health checks in an EAR that it has checked, removed and got again. */
     @Test
     void consoleHealthAndMetricsShowTheRelay() throws Exception {
-        deploy(NAME, example.local(""));
+        deploy("watched.ear", example.local(""));
         assertEachChangeIsJournaledOnce("watched");
 
         assertThat(getAsOperator("office/outbox-console/")).contains("orders");
