@@ -14,7 +14,13 @@ import java.util.concurrent.TimeUnit;
 public final class ChildJvm implements AutoCloseable {
 
     /** JVM options that trade peak speed for a cheap start: for tests, never for measurements. */
-    public static final List<String> QUICK_START = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    public static final List<String> QUICK_START = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            // That level shrinks the code cache to 48 MB, which a server fills.
+            "-XX:ReservedCodeCacheSize=240m",
+            // Or loading a server's classes causes one full collection after another.
+            "-XX:MetaspaceSize=256m");
 
     private static final Duration STOP_GRACE = Duration.ofSeconds(25);
 

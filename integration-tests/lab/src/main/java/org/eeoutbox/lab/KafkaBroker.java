@@ -234,7 +234,10 @@ public final class KafkaBroker implements BrokerProcess {
                 "reconnect.backoff.ms",
                 "50",
                 "reconnect.backoff.max.ms",
-                "200"));
+                "200",
+                // Or the client bootstraps again in a busy loop while the broker starts.
+                "metadata.recovery.strategy",
+                "none"));
     }
 
     /** Options of a broker; each has a default. Not thread-safe. */

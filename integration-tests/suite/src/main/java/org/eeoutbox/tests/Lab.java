@@ -162,8 +162,6 @@ public final class Lab implements AutoCloseable {
                 " ",
                 "-Xmx768m",
                 String.join(" ", ChildJvm.QUICK_START),
-                // Or loading a server's classes causes one full collection after another.
-                "-XX:MetaspaceSize=256m",
                 "-D" + TestDatabase.PROPERTY + "=" + TestDatabase.id(),
                 "-Duser.timezone=Europe/Berlin",
                 "-Dfile.encoding=ISO-8859-1",
