@@ -78,14 +78,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The servers' tests take the starter's jars from it. -->
-      <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-tests-quickstart</artifactId>
-      <version>${project.version}</version>
-      <type>war</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.apache.activemq</groupId>
       <artifactId>artemis-jakarta-client</artifactId>
       <version>${artemis.version}</version>
@@ -122,4 +114,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Only this tier starts servers. In the others, the slow channel tests need not wait for the quickstart's. -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <!-- The servers' tests take the starter's jars from it. -->
+          <groupId>org.eeoutbox</groupId>
+          <artifactId>outbox-tests-quickstart</artifactId>
+          <version>${project.version}</version>
+          <type>war</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
