@@ -20,9 +20,9 @@ public final class KnownKeys {
             Pattern.compile("outbox\\.channel\\.(.+)\\.(format|max-rate|on-quarantine|rollout)");
 
     /** Keys of one consumer. */
-    private static final Pattern OF_CONSUMER =
-            Pattern.compile("outbox\\.(inbox\\..+\\.order|consumer\\..+\\.(unknown-types|on-failure"
-                    + "|attempts\\.(max|min-delay|max-delay)|permanent-failures|retry-after"
+    private static final Pattern OF_CONSUMER = Pattern.compile(
+            "outbox\\.(inbox\\..+\\.(order|aborted-transaction)|consumer\\..+\\.(unknown-types|on-failure"
+                    + "|attempts\\.(max|min-delay|max-delay)|permanent-failures|retry-after|aborted-transaction"
                     + "|concurrency|batch-size|slow-after|spare-threads|timeout))");
 
     /** What Kubernetes sets for a service whose name begins like our keys. */
@@ -36,6 +36,7 @@ public final class KnownKeys {
     /** How environment variables name the keys of one channel or consumer. */
     private static final Pattern VARIABLE =
             Pattern.compile("OUTBOX_(CHANNEL_.+_(FORMAT|MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
+                    + "|(INBOX|CONSUMER)_.+_ABORTED_TRANSACTION"
                     + "|CONSUMER_.+_(ATTEMPTS_(MAX|MIN_DELAY|MAX_DELAY)|PERMANENT_FAILURES|RETRY_AFTER|BATCH_SIZE)"
                     + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE|CONCURRENCY|SLOW_AFTER|SPARE_THREADS|TIMEOUT))");
 
@@ -58,6 +59,7 @@ public final class KnownKeys {
             "outbox.channel.<name>.on-quarantine",
             "outbox.channel.<name>.rollout",
             Channels.CHANNELS_KEY,
+            "outbox.consumer.<channel>.aborted-transaction",
             "outbox.consumer.<channel>.attempts.max",
             "outbox.consumer.<channel>.attempts.max-delay",
             "outbox.consumer.<channel>.attempts.min-delay",
@@ -76,6 +78,7 @@ public final class KnownKeys {
             "outbox.health.channels",
             "outbox.health.max-age",
             "outbox.health.probe-interval",
+            "outbox.inbox.<consumer>.aborted-transaction",
             "outbox.inbox.<consumer>.order",
             "outbox.inbox.redelivery-horizon",
             "outbox.inbox.retention",

@@ -21,6 +21,7 @@ public final class CallOutcome {
 
     private final Method method;
     private final Predicate<Throwable> rollsBack;
+    private final @Nullable AbortPolicy abortPolicy;
     private @Nullable Throwable failure;
     private @Nullable Throwable inboxFailure;
     private @Nullable AtomicBoolean committed;
@@ -34,18 +35,29 @@ public final class CallOutcome {
      * @param method the consumer
      */
     public CallOutcome(Method method) {
-        this(method, thrown -> false);
+        this(method, thrown -> false, null);
     }
 
     /**
-     * Begins a call whose consumer has a retry policy.
+     * Begins a single call on a channel.
      *
      * @param method the consumer
      * @param rollsBack selects the exceptions after which the transaction must not commit, whatever the method declares
+     * @param abortPolicy the channel's
      */
-    public CallOutcome(Method method, Predicate<Throwable> rollsBack) {
+    public CallOutcome(Method method, Predicate<Throwable> rollsBack, @Nullable AbortPolicy abortPolicy) {
         this.method = method;
         this.rollsBack = rollsBack;
+        this.abortPolicy = abortPolicy;
+    }
+
+    /**
+     * Finds what the call's channel says about an aborted transaction.
+     *
+     * @return empty in a batch, and for a method that a connector calls
+     */
+    public Optional<AbortPolicy> abortPolicy() {
+        return Optional.ofNullable(abortPolicy);
     }
 
     /**

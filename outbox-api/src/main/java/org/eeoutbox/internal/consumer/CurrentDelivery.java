@@ -45,6 +45,15 @@ public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome
     }
 
     /**
+     * Finds what the channel of this thread's call says about an aborted transaction.
+     *
+     * @return present also in whatever the consumer calls
+     */
+    public static Optional<AbortPolicy> abortPolicy() {
+        return Optional.ofNullable(CURRENT.get()).flatMap(call -> call.outcome.abortPolicy());
+    }
+
+    /**
      * Finds the event that is being delivered.
      *
      * @param method an intercepted method

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.consumer.AbortPolicy;
 
 /**
  * The keys {@code outbox.consumer.<channel>.*} of one channel, read and checked once.
@@ -20,11 +21,19 @@ public record ConsumerSettings(
         Duration slowAfter,
         int spareThreads,
         Optional<Duration> timeout,
-        int batchSize) {
+        int batchSize,
+        AbortPolicy abortPolicy) {
 
     /** What follows the channel's name in a key. */
     static final List<String> ATTRIBUTES = List.of(
-            "unknown-types", "on-failure", "concurrency", "slow-after", "spare-threads", "timeout", "batch-size");
+            "unknown-types",
+            "on-failure",
+            "concurrency",
+            "slow-after",
+            "spare-threads",
+            "timeout",
+            "batch-size",
+            AbortPolicy.ATTRIBUTE);
 
     private static final int MAX_THREADS = 256;
     private static final int MAX_BATCH_SIZE = 1_000;
@@ -58,7 +67,16 @@ public record ConsumerSettings(
             Duration slowAfter,
             int spareThreads,
             Optional<Duration> timeout) {
-        this(channel, unknownTypes, onFailure, concurrency, slowAfter, spareThreads, timeout, 1);
+        this(
+                channel,
+                unknownTypes,
+                onFailure,
+                concurrency,
+                slowAfter,
+                spareThreads,
+                timeout,
+                1,
+                new AbortPolicy(key(channel, AbortPolicy.ATTRIBUTE), false));
     }
 
     static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
@@ -74,7 +92,8 @@ public record ConsumerSettings(
                 config.duration(key(channel, "slow-after"), Duration.ofSeconds(5), SHORTEST, LONGEST),
                 config.number(key(channel, "spare-threads"), 8, 0, MAX_THREADS),
                 unlimited ? Optional.empty() : Optional.of(config.duration(timeout, LONGEST, SHORTEST, LONGEST)),
-                config.number(key(channel, "batch-size"), 1, 1, MAX_BATCH_SIZE));
+                config.number(key(channel, "batch-size"), 1, 1, MAX_BATCH_SIZE),
+                AbortPolicy.read(config, key(channel, AbortPolicy.ATTRIBUTE)));
     }
 
     /** {@code quarantine} is the older spelling of {@code park}. */

@@ -145,7 +145,10 @@ public final class Dispatcher {
                     consumer,
                     target.traits().name(),
                     selection.eventFor(choice),
-                    new CallOutcome(target.consumer().method(), policy::hasRuleFor));
+                    new CallOutcome(
+                            target.consumer().method(),
+                            policy::hasRuleFor,
+                            settings(channel).abortPolicy()));
             invoker.call(target, choice, call, tenant, observer).ifPresent(cause -> {
                 if (cause instanceof TenantException problem) {
                     report(channel, consumer, received, problem);

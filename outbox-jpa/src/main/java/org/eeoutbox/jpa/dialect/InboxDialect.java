@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.dialect;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +38,15 @@ public interface InboxDialect {
     /** Whether an event is new and, if so, the highest sequence of its aggregate before it. */
     record Receipt(boolean isNew, OptionalLong before) {}
 
+    /** Something in a transaction that its rollback removes. */
+    interface TransactionMark {
+
+        void set(CallerSql sql);
+
+        /** Removes the mark, and returns whether it was still there. */
+        boolean release(CallerSql sql);
+    }
+
     /**
      * Stores an event's key and returns whether it is new. Waits for a transaction that is storing the same key. A
      * duplicate leaves the transaction usable.
@@ -49,6 +60,31 @@ public interface InboxDialect {
     default Receipt receiveAndAdvance(CallerSql sql, String eventId, SequenceKey key, long sequence) {
         boolean isNew = receive(sql, key.consumer(), eventId);
         return new Receipt(isNew, isNew ? advance(sql, key, sequence) : OptionalLong.empty());
+    }
+
+    /** Whether a transaction still has a key that it has stored. If not, it must roll back: the key is stored again. */
+    default boolean stillHas(CallerSql sql, String consumer, String eventId) {
+        return !receive(sql, consumer, eventId);
+    }
+
+    /** Whether an aborted transaction stays so until it is ended. Otherwise the next statement begins a new one. */
+    default boolean remembersAbort() {
+        return false;
+    }
+
+    /** Whether a commit would roll back. Only for a database that {@link #remembersAbort}. */
+    default boolean isAborted(Connection connection) throws SQLException {
+        return false;
+    }
+
+    /** How to notice a rollback without a write. Empty if the database has no way, or needs none. */
+    default Optional<TransactionMark> transactionMark() {
+        return Optional.empty();
+    }
+
+    /** Tells the author of a consumer what aborts a transaction, and how to avoid it. */
+    default String abortAdvice() {
+        return "A deadlock rolls back the whole transaction, so it cannot be handled within the call.";
     }
 
     /** Whether a query timeout applies to its own statement only. */

@@ -106,7 +106,7 @@ public class IdempotentInterceptor {
         CallOutcome outcome = delivery.outcome();
         try {
             if (outcome.shared().isPresent()) {
-                inBatch(call, outcome, outcome.shared().get());
+                inBatch(call, delivery, outcome.shared().get());
             } else {
                 String consumer = IdempotentMethod.consumerOf(delivery.method());
                 ReceivedEvent event = identify(delivery, consumer);
@@ -126,12 +126,14 @@ public class IdempotentInterceptor {
     }
 
     /** The batch has stored the id, for which another transaction would wait for ever. No interceptor can undo a failure. */
-    private static void inBatch(InvocationContext call, CallOutcome outcome, SharedTransaction batch) throws Exception {
+    private void inBatch(InvocationContext call, CurrentDelivery delivery, SharedTransaction batch) throws Exception {
+        CallOutcome outcome = delivery.outcome();
         if (!batch.isCurrent()) {
             outcome.fail(new SharedTransaction.Suspended());
         } else if (outcome.enterMethod()) {
             try {
                 outcome.requireCommittable(call.proceed());
+                tenantsInbox.proveBatch(delivery);
                 batch.flush();
             } catch (Exception | Error e) {
                 outcome.fail(e);

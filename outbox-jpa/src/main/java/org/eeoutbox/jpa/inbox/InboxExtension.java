@@ -33,7 +33,7 @@ import org.eeoutbox.spi.ApplicationLoader;
 /** Finds the consumers of an application and checks their methods. What is wrong fails the deployment. */
 public class InboxExtension implements Extension {
 
-    private static final Pattern ORDER_KEY = Pattern.compile("outbox\\.inbox\\.(.+)\\.order");
+    private static final Pattern CONSUMER_KEY = Pattern.compile("outbox\\.inbox\\.(.+)\\.(order|aborted-transaction)");
     private static final Pattern MESSAGE_HOOK = Pattern.compile(
             "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
 
@@ -102,10 +102,15 @@ public class InboxExtension implements Extension {
         }
         attempt(() -> RetentionAdvice.of(config));
         for (String key : config.getPropertyNames()) {
-            Matcher order = ORDER_KEY.matcher(key);
-            if (order.matches()) {
-                attempt(() -> OrderPolicy.of(config, order.group(1)));
-                if (!consumers().contains(order.group(1))) {
+            Matcher setting = CONSUMER_KEY.matcher(key);
+            if (setting.matches()) {
+                String consumer = setting.group(1);
+                InboxSettings settings = new InboxSettings(config);
+                attempt(
+                        setting.group(2).equals("order")
+                                ? () -> settings.order(consumer)
+                                : () -> settings.onAbort(consumer));
+                if (!consumers().contains(consumer)) {
                     InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
                             + consumers() + "); it has an effect only on calls of Inbox.process with that name.");
                 }

@@ -32,6 +32,7 @@ final class InboxTable {
     private final CallerSql sql;
     private final InboxDialect dialect;
     private final String consumer;
+    private String lastKey;
 
     InboxTable(TransactionSql sql, Schema schema, String consumer) {
         this.sql = schema.inboxContext().through(sql);
@@ -41,14 +42,26 @@ final class InboxTable {
 
     /** Takes note of a delivery without a look at its order. */
     Arrival receive(ReceivedEvent event) {
+        lastKey = event.id();
         return write(() -> dialect.receive(sql, consumer, event.id())) ? Arrival.IN_ORDER : Arrival.UNORDERED_DUPLICATE;
     }
 
     /** Takes note of a delivery and of its number; the aggregate's row stays locked until the transaction ends. */
     Arrival receive(ReceivedEvent event, Position position) {
+        lastKey = event.id();
         InboxDialect.Receipt receipt =
                 write(() -> dialect.receiveAndAdvance(sql, event.id(), key(position), position.sequence()));
         return receipt.isNew() ? Arrival.ofNew(position, receipt.before()) : known(position);
+    }
+
+    /** The key of the last {@code receive}, which is the one that has decided whether an event is new. */
+    String lastKey() {
+        return lastKey;
+    }
+
+    /** Whether the transaction still has a key that it has stored. If not, it must roll back. */
+    boolean stillHas(String key) {
+        return dialect.stillHas(sql, consumer, key);
     }
 
     /**

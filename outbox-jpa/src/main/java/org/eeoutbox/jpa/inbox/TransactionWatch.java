@@ -7,6 +7,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
 import java.util.concurrent.CompletionStage;
+import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.TransactionWatched;
@@ -26,9 +27,11 @@ public class TransactionWatch implements Serializable {
     private static final long serialVersionUID = 1L;
 
     private final ThreadTransaction transaction;
+    private final CallsWithoutInbox calls;
 
     @Inject
-    TransactionWatch(ThreadTransaction transaction) {
+    TransactionWatch(ThreadTransaction transaction, CallsWithoutInbox calls) {
+        this.calls = calls;
         this.transaction = transaction;
     }
 
@@ -44,7 +47,9 @@ public class TransactionWatch implements Serializable {
         transaction.onCommit(outcome.enterTransaction());
         boolean failed = false;
         try {
-            Object result = call.proceed();
+            AbortPolicy policy =
+                    outcome.abortPolicy().orElse(null); // A batch has none, and the inbox proves its commit.
+            Object result = policy == null ? call.proceed() : calls.call(call.getMethod(), policy, call::proceed);
             failed = result instanceof CompletionStage<?> stage
                     && stage.toCompletableFuture().isCompletedExceptionally();
             return result;
@@ -52,7 +57,8 @@ public class TransactionWatch implements Serializable {
             failed = true; // Payara would commit.
             throw e;
         } catch (Exception e) {
-            failed = outcome.rollsBack(e); // Any other is left to the method's own rollback rules.
+            // Any other is left to the method's own rollback rules.
+            failed = e instanceof AbortedTransactionException || outcome.rollsBack(e);
             throw e;
         } finally {
             if (failed || outcome.failure().isPresent()) {

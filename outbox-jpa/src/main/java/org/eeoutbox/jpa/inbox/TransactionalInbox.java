@@ -18,7 +18,11 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.AbortPolicy;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.PayaraEnlistment;
@@ -162,6 +166,14 @@ public class TransactionalInbox implements Inbox {
             // The first event of an aggregate that came here left no trace when it failed; the next would seem to be
             // the first.
             note(delivery, e, InboxTable::miss);
+            // Each container wraps a failure of the commit differently.
+            if (Causes.of(e)
+                            .filter(AbortedTransactionException.class::isInstance)
+                            .findFirst()
+                            .orElse(null)
+                    instanceof AbortedTransactionException aborted) {
+                throw aborted;
+            }
             throw e;
         }
     }
@@ -183,12 +195,16 @@ public class TransactionalInbox implements Inbox {
     private <E extends Exception> Outcome inTransaction(Delivery<E> delivery) throws E {
         Runnable leave = PayaraEnlistment.enter();
         try {
-            Arrival arrival = receive(delivery);
+            registry.putResource(TransactionalInbox.class, true);
+            Receipt receipt = receive(delivery);
+            Arrival arrival = receipt.arrival();
             report(delivery.event(), delivery.consumer(), arrival);
             if (arrival.isDuplicate()) {
                 return Outcome.DUPLICATE;
             }
             enforceOrder(delivery.event(), delivery.consumer(), arrival);
+            CommitProof proof = proof(
+                    delivery.recipient(), delivery.consumer(), receipt.key(), settings.onAbort(delivery.consumer()));
             delivery.work().run();
             if (registry.getRollbackOnly()) {
                 throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
@@ -197,6 +213,7 @@ public class TransactionalInbox implements Inbox {
                         + " has had no effect and must be redelivered. Let exceptions propagate, or"
                         + " do what may fail in a transaction of its own.");
             }
+            proof.require();
             registry.registerInterposedSynchronization(
                     new Commit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
             return Outcome.PROCESSED;
@@ -208,17 +225,54 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private Arrival receive(Delivery<?> delivery) {
+    /** Whether the thread's transaction has been through the inbox, which then proves its commit. */
+    static boolean takesPart(TransactionSynchronizationRegistry registry) {
+        return registry.getResource(TransactionalInbox.class) != null;
+    }
+
+    /**
+     * Call it after each call of a batch. One proof, with the key of the first call, serves them all. A batch never accepts
+     * an aborted transaction, which has taken the other calls' writes along.
+     */
+    void proveBatch(CurrentDelivery call) {
+        CommitProof proof = (CommitProof) registry.getResource(CommitProof.class);
+        if (proof == null) {
+            String consumer = IdempotentMethod.consumerOf(call.method());
+            ReceivedEvent event = Headers.read(call.metadata()).orElseThrow();
+            AbortPolicy fail = new AbortPolicy(InboxSettings.abortKey(consumer), false);
+            proof = proof(Recipient.current(stores, consumer), consumer, event.id(), fail);
+            registry.putResource(CommitProof.class, proof);
+        }
+        proof.require();
+    }
+
+    /** The key is a better trace than a savepoint: it costs no statement before the call, and outlives an implicit commit. */
+    private CommitProof proof(Recipient recipient, String consumer, String key, AbortPolicy policy) {
+        Schema schema = recipient.schema();
+        return new CommitProof(
+                registry,
+                consumer,
+                policy,
+                new CommitProof.Trace(
+                        schema.dialect(),
+                        () -> new InboxTable(TransactionSql.late(em), schema, consumer).stillHas(key)));
+    }
+
+    private record Receipt(Arrival arrival, String key) {}
+
+    private Receipt receive(Delivery<?> delivery) {
         ReceivedEvent event = delivery.event();
         Recipient recipient = delivery.recipient();
         try {
-            return InboxKeys.receive(
-                    table(recipient, delivery.consumer()),
+            InboxTable table = table(recipient, delivery.consumer());
+            Arrival arrival = InboxKeys.receive(
+                    table,
                     event,
                     recipient
                             .position(event)
                             .filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE),
                     recipient.tenant());
+            return new Receipt(arrival, table.lastKey());
         } catch (PersistenceException e) {
             throw new OutboxStoreException(
                     "The inbox could not record event " + event.id() + " for the consumer '" + delivery.consumer()

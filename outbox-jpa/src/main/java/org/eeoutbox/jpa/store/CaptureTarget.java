@@ -56,6 +56,11 @@ public final class CaptureTarget {
         return address.equals(other.address) && names.equals(other.names) && made != null && made.equals(other.made);
     }
 
+    /** Whether a connection has the store's URL and database. Runs no statement. */
+    public boolean hasAddressOf(Connection connection) throws SQLException {
+        return address(connection, names).equals(address);
+    }
+
     /**
      * Finds out where a connection leads.
      *

@@ -150,6 +150,34 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
+    public boolean stillHas(CallerSql sql, String consumer, String eventId) {
+        try {
+            return !receive(sql, consumer, eventId);
+        } catch (RuntimeException e) {
+            if (!TransactionState.isConsequence(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public boolean remembersAbort() {
+        return true;
+    }
+
+    @Override
+    public boolean isAborted(Connection connection) throws SQLException {
+        return TransactionState.isAborted(connection);
+    }
+
+    @Override
+    public String abortAdvice() {
+        return "Any failed statement aborts the transaction, and the database's log names it. For an expected error,"
+                + " use INSERT ... ON CONFLICT DO NOTHING, or roll back to a savepoint.";
+    }
+
+    @Override
     public OptionalLong advance(CallerSql sql, SequenceKey key, long sequence) {
         return sql.number(upsertSequence("VALUES (?, ?, ?, ?, ?, " + TODAY + ")"), key.parameters(sequence));
     }

@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TimeZone;
@@ -125,6 +126,18 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public ClaimReader newClaimReader() {
         return new InnoDbClaimReader();
+    }
+
+    @Override
+    public Optional<TransactionMark> transactionMark() {
+        return Optional.of(new SavepointMark());
+    }
+
+    @Override
+    public String abortAdvice() {
+        return "A deadlock rolls back the whole transaction, with its savepoints, so it cannot be handled within the"
+                + " call. Without @Idempotent, a statement that commits implicitly, such as TRUNCATE, gives this"
+                + " error too.";
     }
 
     /** IGNORE would also cut values that are too long, but lengths are checked before. */

@@ -1,0 +1,33 @@
+package org.eeoutbox.jpa.dialect.innodb;
+
+import org.eeoutbox.jpa.dialect.InboxDialect.TransactionMark;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.jspecify.annotations.NullMarked;
+
+/** A savepoint outlives a failed statement and the rollback to a later savepoint, but not a deadlock. */
+@NullMarked
+final class SavepointMark implements TransactionMark {
+
+    private static final int NO_SUCH_SAVEPOINT = 1305;
+
+    @Override
+    public void set(CallerSql sql) {
+        sql.update("SAVEPOINT outbox_call");
+    }
+
+    @Override
+    public boolean release(CallerSql sql) {
+        try {
+            sql.update("RELEASE SAVEPOINT outbox_call");
+            return true;
+        } catch (RuntimeException e) {
+            if (SqlErrors.cause(e)
+                    .filter(cause -> cause.getErrorCode() == NO_SUCH_SAVEPOINT)
+                    .isEmpty()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}
