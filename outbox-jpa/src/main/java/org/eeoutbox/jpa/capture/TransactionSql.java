@@ -28,9 +28,13 @@ public interface TransactionSql extends CallerSql {
 
     /** The same with a timeout for each statement, or 0 for none. */
     static TransactionSql early(EntityManager em, int timeoutSeconds) {
-        return em.getDelegate().getClass().getName().startsWith("org.eclipse.persistence.")
+        return isEclipseLink(em)
                 ? new ByConnection(em.unwrap(Connection.class), timeoutSeconds)
                 : new ByNativeQuery(em, timeoutSeconds);
+    }
+
+    private static boolean isEclipseLink(EntityManager em) {
+        return em.getDelegate().getClass().getName().startsWith("org.eclipse.persistence.");
     }
 
     /**
@@ -85,8 +89,7 @@ public interface TransactionSql extends CallerSql {
     }
 
     /**
-     * The hint keeps Hibernate from dropping its whole second-level cache, as it does for native statements whose tables
-     * it does not know; other providers ignore it.
+     * Each provider gets only its own hint, since Hibernate logs every hint that it does not know.
      *
      * @param em in a transaction
      * @param timeoutSeconds for each statement; 0 for none
@@ -112,11 +115,14 @@ public interface TransactionSql extends CallerSql {
         }
 
         private Query prepare(String sql, Object... parameters) {
-            Query query = em.createNativeQuery(sql)
-                    .setFlushMode(FlushModeType.COMMIT)
-                    .setHint("org.hibernate.query.native.spaces", "outbox_event,outbox_aggregate,outbox_inbox")
-                    // A unit with a @Multitenant entity rejects native queries that lack this.
-                    .setHint("eclipselink.jdbc.allow-native-sql-query", true);
+            Query query = em.createNativeQuery(sql).setFlushMode(FlushModeType.COMMIT);
+            if (isEclipseLink(em)) {
+                // A unit with a @Multitenant entity rejects native queries that lack this.
+                query.setHint("eclipselink.jdbc.allow-native-sql-query", true);
+            } else {
+                // Hibernate drops its whole second-level cache after a native statement whose tables it does not know.
+                query.setHint("org.hibernate.query.native.spaces", "outbox_event,outbox_aggregate,outbox_inbox");
+            }
             if (timeoutSeconds > 0) {
                 query.setHint("jakarta.persistence.query.timeout", timeoutSeconds * 1000);
             }
