@@ -45,7 +45,9 @@ final class UnitSettings {
         properties.setProperty("eclipselink.target-server", EclipseLinkTransactions.class.getName());
         properties.setProperty("eclipselink.weaving", "false");
         properties.setProperty("eclipselink.deploy-on-startup", "true");
-        properties.setProperty("hibernate.transaction.jta.platform", "JBossTS");
+        // As text, since the class cannot be loaded without Hibernate.
+        properties.setProperty(
+                "hibernate.transaction.jta.platform", UnitSettings.class.getPackageName() + ".HibernateTransactions");
         for (String key : config.getPropertyNames()) {
             if (JPA.matcher(key).matches() && !ENVIRONMENT.matcher(key).matches()) {
                 config.getOptionalValue(key, String.class).ifPresent(value -> properties.setProperty(key, value));
