@@ -2,6 +2,7 @@ package org.eeoutbox.internal.consumer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,8 +48,25 @@ public interface SharedTransaction {
     /** Flushes where a single call would commit: entity listeners may depend on what the method's interceptors have set up. */
     void flush();
 
-    /** Flushes and clears the persistence context, so that the next call starts as a single one would. Throws if it cannot commit. */
+    /**
+     * Flushes and clears the persistence context, so that the next call starts as a single one would. Throws if the transaction
+     * cannot commit, or if there is a {@link #difference}.
+     */
     void endCall();
+
+    /**
+     * Notes that the batch may not give the result of single delivery, so that it rolls back. The first reason is kept.
+     *
+     * @param reason the end of a sentence about the consumer, such as "it uses a transaction-scoped bean"
+     */
+    void noteDifference(String reason);
+
+    /**
+     * Finds out whether the consumer must get its events singly from now on.
+     *
+     * @return the reason
+     */
+    Optional<String> difference();
 
     /**
      * Finds out whether the calls are over. Any thread may ask.
@@ -56,6 +74,13 @@ public interface SharedTransaction {
      * @return whether the commit has begun
      */
     boolean isCommitting();
+
+    /**
+     * Finds out whether only the application's callbacks after the commit are left. Any thread may ask.
+     *
+     * @return whether the commit has succeeded
+     */
+    boolean isCommitted();
 
     /**
      * Suspends the transaction for some work.

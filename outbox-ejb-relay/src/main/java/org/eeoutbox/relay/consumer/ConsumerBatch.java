@@ -24,6 +24,9 @@ public final class ConsumerBatch {
     /** No event has had an effect in the database. The cause may quote a payload. */
     public record RolledBack(Throwable cause) implements Result {}
 
+    /** It was rolled back, since the consumer's results could differ from those of single delivery. */
+    public record Unsuitable(String reason) implements Result {}
+
     private record Member(Selection selection, CallObserver observer) {}
 
     /** Carries any failure of a call out of the transaction. */
@@ -42,6 +45,7 @@ public final class ConsumerBatch {
     private final TenantScope tenant;
     private final List<Member> members = new ArrayList<>();
     private Optional<Throwable> failure = Optional.empty();
+    private Optional<SharedTransaction> shared = Optional.empty();
     private Optional<Call> last = Optional.empty();
     private Optional<CallObserver.Ending> commit = Optional.empty();
 
@@ -74,9 +78,9 @@ public final class ConsumerBatch {
                 TenantScope steps = tenant.steps();
                 return dispatcher.support().share(transaction -> callAll(transaction, steps, commits));
             });
-            return committed ? new Committed() : new Refused();
+            return committed ? new Committed() : unlessUnsuitable(new Refused());
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
-            return new RolledBack(failure.orElse(e));
+            return unlessUnsuitable(new RolledBack(failure.orElse(e)));
         } finally {
             try {
                 commit.ifPresent(ending -> ending.ended(null));
@@ -86,7 +90,14 @@ public final class ConsumerBatch {
         }
     }
 
+    private Result unlessUnsuitable(Result result) {
+        return shared.flatMap(SharedTransaction::difference)
+                .<Result>map(Unsuitable::new)
+                .orElse(result);
+    }
+
     private void callAll(SharedTransaction transaction, TenantScope steps, CallObserver commits) {
+        shared = Optional.of(transaction);
         List<SharedTransaction.Entry> entries = members.stream()
                 .map(Member::selection)
                 .map(each -> new SharedTransaction.Entry(

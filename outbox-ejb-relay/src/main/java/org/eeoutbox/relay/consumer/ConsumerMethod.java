@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.consumer;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -68,6 +69,26 @@ public record ConsumerMethod(Class<?> beanClass, Method method, List<String> cha
         return takesMessage()
                 && idempotentName().isEmpty()
                 && signature().acknowledgment().filter("MANUAL"::equals).isPresent();
+    }
+
+    /** Whether the container lets only one thread at a time into the bean, which is the default for a singleton EJB. */
+    boolean isWriteLockedSingleton() {
+        return ejbAnnotation(beanClass, "Singleton").isPresent()
+                && ejbAnnotation(beanClass, "ConcurrencyManagement")
+                        .filter(text -> text.contains("BEAN"))
+                        .isEmpty()
+                && ejbAnnotation(method, "Lock")
+                        .or(() -> ejbAnnotation(method.getDeclaringClass(), "Lock"))
+                        .filter(text -> text.contains("READ"))
+                        .isEmpty();
+    }
+
+    /** As text, since the test kit runs without the EJB API. */
+    private static Optional<String> ejbAnnotation(AnnotatedElement element, String simpleName) {
+        return Arrays.stream(element.getAnnotations())
+                .filter(each -> each.annotationType().getName().equals("jakarta.ejb." + simpleName))
+                .map(String::valueOf)
+                .findFirst();
     }
 
     /** A {@code Message} that declares no payload type gets bytes. */

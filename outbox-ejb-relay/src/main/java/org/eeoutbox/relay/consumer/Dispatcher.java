@@ -217,6 +217,10 @@ public final class Dispatcher {
             if (!each.traits().idempotent()) {
                 return Optional.of(method + " is not @Idempotent");
             }
+            if (each.consumer().isWriteLockedSingleton()) {
+                return Optional.of(
+                        method + " belongs to a @Singleton EJB, whose lock could deadlock with a batch's row locks");
+            }
             if (each.traits().hasFallback() || each.consumer().signature().hasFaultTolerance("Retry")) {
                 return Optional.of(method + " has @Retry or @Fallback, which need a transaction for each attempt");
             }

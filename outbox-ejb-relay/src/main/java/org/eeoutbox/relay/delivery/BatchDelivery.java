@@ -62,6 +62,11 @@ final class BatchDelivery implements Batches {
         size.observe(events, nanos);
     }
 
+    @Override
+    public void pause() {
+        size.pause();
+    }
+
     /** A member of the batch's tenant. */
     private record Routed(Member member, Route route) {}
 
@@ -126,6 +131,8 @@ final class BatchDelivery implements Batches {
         ConsumerBatch.Result result = batch.run(watch);
         if (result instanceof ConsumerBatch.RolledBack rolledBack) {
             report(consumer, added.size(), rolledBack.cause());
+        } else if (result instanceof ConsumerBatch.Unsuitable unsuitable) {
+            exclude(consumer, unsuitable.reason());
         } else if (result instanceof ConsumerBatch.Committed) {
             added.forEach(event -> event.consumers().remove(consumer));
         }

@@ -18,6 +18,9 @@ interface Batches {
         public void observe(int events, long nanos) {}
 
         @Override
+        public void pause() {}
+
+        @Override
         public boolean deliver(List<List<Member>> lanes, CallObserver watch) {
             return false;
         }
@@ -31,6 +34,9 @@ interface Batches {
 
     /** A batch or a single delivery has taken so long. Must not block. */
     void observe(int events, long nanos);
+
+    /** A batch had to be aborted. It may have been in a deadlock that involves a Java lock, which the next one would meet too. */
+    void pause();
 
     /**
      * Passes each call through the observer. No failure counts as an attempt.

@@ -98,6 +98,7 @@ final class CallScheduler {
     private final List<Source> sources = new CopyOnWriteArrayList<>();
     private final Set<Run> runs = new HashSet<>();
     private final CallThreads threads;
+    private final WorkerThreads factory;
     private final Thread watchdog;
     private final LogLimiter limiter;
     private final TroubledStores troubled;
@@ -123,6 +124,7 @@ final class CallScheduler {
         this.limiter = new LogLimiter(nanoClock);
         this.troubled = new TroubledStores(settings, lanes, runs, limiter);
         this.threads = new CallThreads(concurrency, settings.spareThreads(), factory);
+        this.factory = factory;
         this.watchdog = factory.newThread(this::supervise);
     }
 
@@ -296,7 +298,7 @@ final class CallScheduler {
     }
 
     private boolean hasTimedOut(Run run, long now) {
-        return settings.timeout().filter(limit -> run.exceeds(limit, now)).isPresent();
+        return settings.timeout().filter(limit -> run.hasTimedOut(limit, now)).isPresent();
     }
 
     private void unexpected(Throwable cause) {
@@ -375,7 +377,7 @@ final class CallScheduler {
     /** Returns whether the run has become slow. */
     private boolean inspect(Run run, long now) {
         settings.timeout()
-                .filter(limit -> run.exceeds(limit, now))
+                .filter(limit -> run.hasTimedOut(limit, now))
                 .ifPresent(limit ->
                         run.interrupt("it has exceeded '" + settings.key("timeout") + "' (" + limit + ")", now));
         if (run.isOverdue(settings.slowAfter(), now)) {
@@ -424,16 +426,17 @@ final class CallScheduler {
     }
 
     /**
-     * Frees the events of a batch whose call hangs. They would only wait for its locks, so a job first rolls back its database
-     * transaction. If that cannot be done, they stay with the batch.
+     * Frees the events of a batch whose call hangs. They would only wait for its locks, so its database transaction is
+     * rolled back first. That takes a new thread, since all others may be waiting for those locks. If it cannot be done, the
+     * events stay with the batch.
      */
     private void abort(Run run, JobBatch batch) {
         if (run.aborting) {
             return;
         }
-        run.aborting = true;
+        batches.pause();
         Optional<SharedTransaction> transaction = run.transaction();
-        lanes.add(new Job(run.job.source, run, observer -> {
+        Runnable rollBack = () -> {
             if (transaction.filter(SharedTransaction::abort).isPresent()) {
                 locked(() -> {
                     if (runs.contains(run)) {
@@ -442,8 +445,13 @@ final class CallScheduler {
                     }
                 });
             }
-            return Job.Next.finish(() -> {});
-        }));
+        };
+        try {
+            factory.newThread(rollBack).start();
+            run.aborting = true;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            unexpected(e);
+        }
     }
 
     /** No further call begins. */

@@ -62,9 +62,12 @@ final class Calls {
                 : failure;
     }
 
-    /** A batch locks the rows of many events in any order, so a single call can be the victim of a deadlock that is not its own. */
+    /**
+     * A batch locks the rows of many events in any order, so a single call can be the victim of a deadlock that is not its own.
+     * Without the inbox, the call may have committed something before it failed, so it is not repeated.
+     */
     private Optional<Failure> deliver(String channel, String consumer, Route route, CallObserver observer) {
-        int left = repeats && besideBatches ? DEADLOCK_REPEATS : 0;
+        int left = repeats && besideBatches && dispatcher.isIdempotent(channel, consumer) ? DEADLOCK_REPEATS : 0;
         Optional<Failure> failure;
         do {
             failure = dispatcher.deliver(channel, consumer, route.event(), route.scope(), observer);

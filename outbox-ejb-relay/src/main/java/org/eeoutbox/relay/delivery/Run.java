@@ -86,7 +86,16 @@ final class Run {
 
     /** Whether it is a batch that has held its events for so long. A commit is interrupted only if it takes that long itself. */
     boolean isOverdue(Duration limit, long now) {
-        return batch != null && now - (isCommitting() ? startedAt : takenAt) >= limit.toNanos();
+        return batch != null && !isCommitted() && now - (isCommitting() ? startedAt : takenAt) >= limit.toNanos();
+    }
+
+    /** After a batch's commit, the callbacks of all its calls run in turn, and each would have had the timeout to itself. */
+    boolean hasTimedOut(Duration timeout, long now) {
+        return exceeds(isCommitted() ? timeout.multipliedBy(calls) : timeout, now);
+    }
+
+    private boolean isCommitted() {
+        return transaction().filter(SharedTransaction::isCommitted).isPresent();
     }
 
     /** The transaction of a batch, during a call or the commit. */

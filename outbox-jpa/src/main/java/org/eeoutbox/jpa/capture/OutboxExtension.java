@@ -50,6 +50,7 @@ public class OutboxExtension implements Extension {
     private CaptureConfig captureConfig;
     private Optional<ReaderSettings> reader = Optional.empty();
     private PersistenceUnit persistenceUnit;
+    private Optional<String> otherUnit = Optional.empty();
     private final CountDownLatch served = new CountDownLatch(1);
     private volatile Capture capture;
 
@@ -78,7 +79,10 @@ public class OutboxExtension implements Extension {
             attempt(() -> Payloads.sensitiveClasses(config, loader));
         }
         attempt(() -> reader = ReaderSettings.read(config));
-        attempt(() -> persistenceUnit = PersistenceUnit.find(loader));
+        attempt(() -> {
+            persistenceUnit = PersistenceUnit.find(loader);
+            otherUnit = PersistenceUnit.other(loader);
+        });
         if (problems.isEmpty()) {
             eventTypes = new EventTypes(types, config);
             observe(discovery, eventTypes);
@@ -228,6 +232,15 @@ public class OutboxExtension implements Extension {
      */
     PersistenceUnit persistenceUnit() {
         return persistenceUnit;
+    }
+
+    /**
+     * Finds out whether the application has a JTA unit besides the outbox's.
+     *
+     * @return the name of one
+     */
+    public Optional<String> otherUnit() {
+        return otherUnit;
     }
 
     /**

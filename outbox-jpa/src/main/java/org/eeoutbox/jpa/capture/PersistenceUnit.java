@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -34,19 +35,8 @@ record PersistenceUnit(String name, String dataSource, boolean generatesTables, 
 
     /** Finds the one unit that includes the outbox's mapping file, and checks that it can serve. */
     static PersistenceUnit find(ClassLoader loader) {
-        List<Element> units = new ArrayList<>();
-        try {
-            for (URL url : Collections.list(loader.getResources("META-INF/persistence.xml"))) {
-                NodeList elements = parse(url).getElementsByTagNameNS("*", "persistence-unit");
-                for (int i = 0; i < elements.getLength(); i++) {
-                    if (texts((Element) elements.item(i), "mapping-file").contains(MAPPING_FILE)) {
-                        units.add((Element) elements.item(i));
-                    }
-                }
-            }
-        } catch (IOException | SAXException | ParserConfigurationException e) {
-            throw new OutboxConfigurationException("META-INF/persistence.xml cannot be read.", e);
-        }
+        List<Element> units =
+                all(loader).stream().filter(PersistenceUnit::includesOutbox).toList();
         if (units.size() != 1) {
             throw new OutboxConfigurationException((units.isEmpty()
                             ? "No persistence unit of the application includes the outbox."
@@ -59,6 +49,34 @@ record PersistenceUnit(String name, String dataSource, boolean generatesTables, 
                     + ModuleExtension.EAR_SETUP);
         }
         return checked(units.get(0));
+    }
+
+    /** Names one of the application's other JTA units. */
+    static Optional<String> other(ClassLoader loader) {
+        return all(loader).stream()
+                .filter(unit ->
+                        !includesOutbox(unit) && !"RESOURCE_LOCAL".equals(unit.getAttribute("transaction-type")))
+                .map(unit -> unit.getAttribute("name"))
+                .findFirst();
+    }
+
+    private static boolean includesOutbox(Element unit) {
+        return texts(unit, "mapping-file").contains(MAPPING_FILE);
+    }
+
+    private static List<Element> all(ClassLoader loader) {
+        List<Element> units = new ArrayList<>();
+        try {
+            for (URL url : Collections.list(loader.getResources("META-INF/persistence.xml"))) {
+                NodeList elements = parse(url).getElementsByTagNameNS("*", "persistence-unit");
+                for (int i = 0; i < elements.getLength(); i++) {
+                    units.add((Element) elements.item(i));
+                }
+            }
+        } catch (IOException | SAXException | ParserConfigurationException e) {
+            throw new OutboxConfigurationException("META-INF/persistence.xml cannot be read.", e);
+        }
+        return units;
     }
 
     private static PersistenceUnit checked(Element unit) {

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.inbox;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
@@ -9,12 +10,15 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.inbox.InboxKeys.Member;
+import org.eeoutbox.jpa.provider.BatchContext;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
@@ -28,8 +32,19 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("NullAway.Init")
 public class BatchTransactions {
 
+    private static final ThreadLocal<SharedTransaction> CURRENT = new ThreadLocal<>();
+
     @Inject
     private HostModule host;
+
+    @Inject
+    private BeanManager beans;
+
+    @Inject
+    private BatchExtension extension;
+
+    @Inject
+    private OutboxExtension outbox;
 
     @Inject
     private OwnTransaction ownTransaction;
@@ -48,6 +63,11 @@ public class BatchTransactions {
 
     /** For CDI. */
     protected BatchTransactions() {}
+
+    /** The batch in whose transaction this thread is calling a consumer. */
+    static Optional<SharedTransaction> current() {
+        return Optional.ofNullable(CURRENT.get()).filter(SharedTransaction::isCurrent);
+    }
 
     /** See {@link org.eeoutbox.internal.consumer.ConsumerSupport#share}. */
     boolean run(Consumer<SharedTransaction> batch) {
@@ -80,6 +100,8 @@ public class BatchTransactions {
         private final EntityManager em;
         private final BatchConnection connection = new BatchConnection();
         private final List<Runnable> afterCommit = new ArrayList<>();
+        private BatchContext context = Optional::empty;
+        private Optional<String> difference = Optional.empty();
         private boolean refused;
         private volatile boolean committing;
         private volatile boolean committed;
@@ -94,9 +116,16 @@ public class BatchTransactions {
             try {
                 registry.putResource(SharedTransaction.class, this);
                 registry.registerInterposedSynchronization(this);
+                CURRENT.set(this);
                 batch.accept(this);
-                committing = !refused;
+                if (!refused) {
+                    // Servers complete synchronizations in either order, and one of ours must precede the
+                    // application's.
+                    registry.registerInterposedSynchronization(new TransactionalInbox.Commit(() -> committed = true));
+                    committing = true;
+                }
             } finally {
+                CURRENT.remove();
                 if (!committing) {
                     connection.release();
                     if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
@@ -113,7 +142,28 @@ public class BatchTransactions {
         }
 
         @Override
+        public boolean isCommitted() {
+            return committed;
+        }
+
+        @Override
+        public void noteDifference(String reason) {
+            difference = difference.or(() -> Optional.of(reason));
+        }
+
+        @Override
+        public Optional<String> difference() {
+            return difference;
+        }
+
+        @Override
         public boolean receive(String consumer, List<Entry> events, Duration patience) {
+            outbox.otherUnit()
+                    .ifPresent(unit ->
+                            noteDifference("its calls would share the persistence context of the unit '" + unit + "'"));
+            if (difference.isPresent()) {
+                return refuse();
+            }
             OrderPolicy policy = settings.order(consumer);
             Recipient current = Recipient.current(stores, consumer);
             List<Member> members = new ArrayList<>();
@@ -146,7 +196,9 @@ public class BatchTransactions {
                 }
             }
             connection.find(em);
-            return true;
+            context = BatchContext.begin(em);
+            context.difference().ifPresent(this::noteDifference);
+            return difference.isEmpty() || refuse();
         }
 
         private InboxTable table(Schema schema, String consumer, Duration patience) {
@@ -183,6 +235,11 @@ public class BatchTransactions {
         @Override
         public void endCall() {
             flush();
+            context.difference().or(() -> extension.usedBean(beans)).ifPresent(this::noteDifference);
+            if (difference.isPresent()) {
+                throw new OutboxTransactionRequiredException(
+                        "The batch is rolled back, since " + difference.get() + ".");
+            }
             em.clear();
         }
 

@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.eeoutbox.OutboxConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,7 +82,19 @@ class PersistenceUnitTest {
                 .hasMessageContaining(says);
     }
 
+    @Test
+    void onlyAnotherJtaUnitCountsAsASecondOne() throws IOException {
+        String own = unit("shop", "", MAPPING) + unit("report", "transaction-type='RESOURCE_LOCAL'", "");
+
+        assertThat(read(own, PersistenceUnit::other)).isEmpty();
+        assertThat(read(own + unit("stock", "", ""), PersistenceUnit::other)).contains("stock");
+    }
+
     private PersistenceUnit find(String units) throws IOException {
+        return read(units, PersistenceUnit::find);
+    }
+
+    private <T> T read(String units, Function<ClassLoader, T> reader) throws IOException {
         Path file = directory.resolve("META-INF/persistence.xml");
         Files.createDirectories(file.getParent());
         Files.writeString(
@@ -89,7 +102,7 @@ class PersistenceUnitTest {
                 "<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'>" + units + "</persistence>");
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {directory.toUri().toURL()}, null)) {
-            return PersistenceUnit.find(loader);
+            return reader.apply(loader);
         }
     }
 

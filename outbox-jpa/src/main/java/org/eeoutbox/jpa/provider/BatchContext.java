@@ -1,0 +1,42 @@
+package org.eeoutbox.jpa.provider;
+
+import jakarta.persistence.EntityManager;
+import java.util.Optional;
+
+/**
+ * The persistence context of a batch. It is flushed and cleared after each call, which alone does not make the next call start
+ * as a single one would: the provider's shared cache knows nothing of uncommitted changes, and some work waits for the commit.
+ * An implementation keeps the batch away from that cache, and reports what it cannot make equal. Confined to one thread.
+ */
+@FunctionalInterface
+public interface BatchContext {
+
+    /**
+     * Examines a call after its flush and before the context is cleared.
+     *
+     * @return why its result may differ from that of a single call, as the end of a sentence about the consumer
+     */
+    Optional<String> difference();
+
+    /** Prepares the context of the current transaction, before the first call. */
+    static BatchContext begin(EntityManager em) {
+        Object session = em.getDelegate();
+        String provider = session.getClass().getName();
+        try {
+            if (provider.startsWith("org.eclipse.persistence.")) {
+                return EclipseLinkBatch.begin(session);
+            }
+            if (provider.startsWith("org.hibernate.")) {
+                return HibernateBatch.begin(em);
+            }
+            return () -> Optional.of("the JPA provider of " + provider + " is neither Hibernate nor EclipseLink");
+        } catch (ReflectiveOperationException | LinkageError e) {
+            return () -> unsupported(e);
+        }
+    }
+
+    /** The reason for a provider that lacks a member on which batches rely. */
+    static Optional<String> unsupported(Throwable cause) {
+        return Optional.of("this version of the JPA provider is not supported (" + cause + ")");
+    }
+}

@@ -1,0 +1,71 @@
+package org.eeoutbox.jpa.provider;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A batch on EclipseLink. After a clear, EclipseLink reads the classes that the transaction has changed from the database, but
+ * serves all others from the shared cache, together with the stale entities that they refer to. JPA's retrieve mode does not
+ * reach relations, and only one set of classes in the unit of work does.
+ *
+ * @param work the transaction's {@code RepeatableWriteUnitOfWork}
+ * @param cache the {@code IdentityMapAccessor} of the shared cache
+ */
+record EclipseLinkBatch(Object work, Object cache, Method findInCache) implements BatchContext {
+
+    /**
+     * EclipseLink asks this set whether a class must be read from the database, and iterates over it to invalidate classes at the
+     * commit. So the batch reads everything from the database, and still invalidates only what it has changed.
+     */
+    private static final class ChangedClasses extends HashSet<Object> {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public boolean contains(@Nullable Object descriptor) {
+            return true;
+        }
+    }
+
+    static BatchContext begin(Object entityManager) throws ReflectiveOperationException {
+        Object work = get(entityManager, "getUnitOfWork");
+        Object session = get(work, "getParent");
+        if ((Boolean) get(session, "shouldPropagateChanges")) {
+            return () ->
+                    Optional.of("EclipseLink's cache coordination would not report a batch's changes to other nodes");
+        }
+        ClassLoader loader = work.getClass().getClassLoader();
+        Class<?> type =
+                Class.forName("org.eclipse.persistence.internal.sessions.RepeatableWriteUnitOfWork", false, loader);
+        type.getMethod("setFlushClearCache", String.class).invoke(work, "DropInvalidate");
+        Field changed = type.getDeclaredField("classesToBeInvalidated");
+        changed.setAccessible(true);
+        changed.set(work, new ChangedClasses());
+        Object cache = get(session, "getIdentityMapAccessor");
+        return new EclipseLinkBatch(work, cache, cache.getClass().getMethod("getFromIdentityMap", Object.class));
+    }
+
+    /** A merge looks into the shared cache whatever the set says, and then writes only what differs from that stale copy. */
+    @Override
+    @SuppressWarnings("ReferenceEquality") // A new entity has an original too, but not the cache's.
+    public Optional<String> difference() {
+        try {
+            for (Object original : ((Map<?, ?>) get(work, "getCloneToOriginals")).values()) {
+                if (findInCache.invoke(cache, original) == original) {
+                    return Optional.of("EclipseLink serves it a "
+                            + original.getClass().getName() + " from the shared cache, as it does for a merge");
+                }
+            }
+            return Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            return BatchContext.unsupported(e);
+        }
+    }
+
+    private static Object get(Object target, String getter) throws ReflectiveOperationException {
+        return target.getClass().getMethod(getter).invoke(target);
+    }
+}
