@@ -72,6 +72,21 @@ abstract class InboxContract {
     }
 
     @Test
+    void aTransactionHasItsKeyUntilItIsRolledBack() throws SQLException {
+        try (Connection connection = dataSource().getConnection()) {
+            connection.setAutoCommit(false);
+            InboxTable table = new InboxTable(new TransactionSql.ByConnection(connection), schema, "billing");
+            table.receive(ReceivedEvent.of("1"));
+            assertThat(table.stillHas(table.lastKey())).isTrue();
+
+            connection.rollback();
+
+            assertThat(table.stillHas(table.lastKey())).isFalse();
+            connection.rollback();
+        }
+    }
+
+    @Test
     void anEffectThatFailsAtRandomHappensOnceInTheEnd() throws Exception {
         Random random = new Random(7);
         List<ReceivedEvent> deliveries = twice(events(2_000));

@@ -1,9 +1,27 @@
 package org.eeoutbox.jpa.inbox;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import javax.sql.DataSource;
+import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.jpa.PostgreSqlServer;
+import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
+import org.postgresql.jdbc.AutoSave;
 
 class PostgreSqlInboxIT extends InboxContract {
 
@@ -22,5 +40,55 @@ class PostgreSqlInboxIT extends InboxContract {
     @Override
     DataSource dataSource() {
         return postgres.owner();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedStatementAbortsTheTransactionUnlessTheDriverSetsSavepoints(boolean autosave) throws SQLException {
+        Schema schema = new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT);
+        try (Connection connection = postgres.superuser().getConnection()) {
+            connection.unwrap(PGConnection.class).setAutosave(autosave ? AutoSave.ALWAYS : AutoSave.NEVER);
+            connection.setAutoCommit(false);
+            InboxTable table = new InboxTable(new TransactionSql.ByConnection(connection), schema, "billing");
+            table.receive(ReceivedEvent.of("1"));
+            assertThat(schema.dialect().isAborted(connection)).isFalse();
+
+            assertThatThrownBy(() -> Sql.verbatim(connection).execute("SELECT 1 / 0"))
+                    .isInstanceOf(SQLException.class);
+
+            assertThat(schema.dialect().isAborted(without(connection, "\\w+Statement")))
+                    .isEqualTo(!autosave);
+            assertThat(schema.dialect().isAborted(without(connection, "unwrap")))
+                    .isEqualTo(!autosave);
+            assertThat(table.stillHas("1")).isEqualTo(autosave);
+        }
+    }
+
+    @Test
+    void theUpgradeNotesFindPublishedEventsWithoutAKey() throws Exception {
+        String notes = Files.readString(Path.of("../docs/upgrading.md"));
+        int start = notes.indexOf("SELECT p.id, p.aggregatetype");
+        try (Connection connection = dataSource().getConnection()) {
+            Sql sql = Sql.verbatim(connection);
+            sql.execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
+                    + " schema_version, content_type, occurred_at, published_at) SELECT 'orders', 0, n, gen_random_uuid(),"
+                    + " 'order', n, 'order.placed', 1, 'application/json', now(), now() FROM generate_series(1, 3) n");
+            sql.execute("INSERT INTO outbox_inbox (consumer, event_id) SELECT CASE position WHEN 2 THEN 'other'"
+                    + " ELSE 'billing' END, id FROM outbox_published");
+
+            assertThat(sql.list(row -> row.getString("aggregateid"), notes.substring(start, notes.indexOf(';', start))))
+                    .containsExactly("2");
+        }
+    }
+
+    /** A wrapper on which the matching methods fail. */
+    private static Connection without(Connection connection, String methods) {
+        return (Connection) Proxy.newProxyInstance(
+                Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (self, method, arguments) -> {
+                    if (method.getName().matches(methods)) {
+                        throw new SQLException("Not supported: " + method);
+                    }
+                    return method.invoke(connection, arguments);
+                });
     }
 }
