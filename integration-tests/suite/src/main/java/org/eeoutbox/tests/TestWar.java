@@ -47,15 +47,22 @@ public final class TestWar {
      */
     public TestWar(String name) {
         archive = ShrinkWrap.create(WebArchive.class, name).addClass(TestDatabase.class);
-        Server server = Server.current();
-        archive.setWebXML(new StringAsset(RESOURCES.formatted(
-                RESOURCE.formatted("outbox-test", server.dataSource()),
-                RESOURCE.formatted("outbox-single", server.singleConnection()),
-                RESOURCE.formatted("outbox-mariadb", server.mariaDb()))));
+        dataSource(Server.current().dataSource());
         for (String type :
                 new String[] {"org.assertj.core.api.Assertions", "org.awaitility.Awaitility", "org.hamcrest.Matcher"}) {
             archive.addAsLibrary(Classpath.jar(type).toFile());
         }
+    }
+
+    /** Binds {@code java:comp/env/jdbc/outbox-test} to the data source with this JNDI name. */
+    public TestWar dataSource(String name) {
+        Server server = Server.current();
+        archive.delete("WEB-INF/web.xml");
+        archive.setWebXML(new StringAsset(RESOURCES.formatted(
+                RESOURCE.formatted("outbox-test", name),
+                RESOURCE.formatted("outbox-single", server.singleConnection()),
+                RESOURCE.formatted("outbox-mariadb", server.mariaDb()))));
+        return this;
     }
 
     /**

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 /** A message is acked after the commit, and nacked otherwise. */
 interface InboxAckContract extends InboxFixture {
 
+    Billing billing();
+
     @Test
     default void aMessageIsAcknowledgedAfterTheCommitOnlyAndRejectedOtherwise() throws Exception {
         String value = unique();

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 /** An effect and its key commit together, and only once. */
 interface InboxEffectContract extends InboxFixture {
 
+    Billing billing();
+
     @Test
     default void oneUuidFromTwoSourcesHasTwoEffects() {
         String id = unique();

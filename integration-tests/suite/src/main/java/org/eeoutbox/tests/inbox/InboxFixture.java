@@ -16,8 +16,6 @@ import org.eeoutbox.spi.InboxCounts;
 /** The beans and tables of the application that the inbox's contracts share, so that it is deployed once. */
 interface InboxFixture {
 
-    Billing billing();
-
     Inbox inbox();
 
     InboxCounts counts();

@@ -30,7 +30,13 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** From the broker to an effect that happens once, in the same server and database as an outbox. */
 @ArquillianTest
-class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContract, BatchContract, JdbcContract {
+class InboxIT
+        implements InboxEffectContract,
+                InboxAckContract,
+                InboxOrderContract,
+                BatchContract,
+                JdbcContract,
+                CaughtErrorContract {
 
     private static final String TOPIC = "sales";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -47,6 +53,12 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
 
     @Inject
     Bookkeeping.Books books;
+
+    @Inject
+    Catchers catchers;
+
+    @Inject
+    Catchers.Work work;
 
     @Inject
     InboxCounts counts;
@@ -78,6 +90,16 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
     }
 
     @Override
+    public Catchers catchers() {
+        return catchers;
+    }
+
+    @Override
+    public Catchers.Work work() {
+        return work;
+    }
+
+    @Override
     public InboxCounts counts() {
         return counts;
     }
@@ -100,6 +122,7 @@ class InboxIT implements InboxEffectContract, InboxAckContract, InboxOrderContra
             statement.execute("CREATE TABLE IF NOT EXISTS invoice (id varchar(36) PRIMARY KEY, sale text)");
             statement.execute("CREATE TABLE IF NOT EXISTS jdbc_effect (id varchar(60))");
             Deposits.createTables(statement);
+            CaughtErrorContract.createTables(statement);
         }
         send(record(EARLY, EARLY, EARLY, "1", "0"));
         return Wars.inbox();

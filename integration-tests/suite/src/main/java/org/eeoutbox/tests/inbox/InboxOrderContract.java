@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The order policy {@code reject}. */
 interface InboxOrderContract extends InboxFixture {
 
+    Billing billing();
+
     @Test
     default void whatIsOutOfOrderIsRejectedWhereThePolicySaysSo() throws Exception {
         String aggregate = unique();

@@ -10,6 +10,8 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 /** The consumers as an application that reads what it has published itself. */
 final class Wars {
 
+    private static final String CATCHING = String.join(",", Catchers.CHANNEL, Catchers.ACCEPTING, Catchers.BATCHES);
+
     private Wars() {}
 
     static WebArchive inbox() {
@@ -28,7 +30,12 @@ final class Wars {
                 .config("outbox.consumer.deposits.slow-after", "1h")
                 .config(
                         "outbox.channels",
-                        String.join(",", Bookkeeping.SLOW_CHANNEL, JdbcConsumers.CHANNEL, JdbcConsumers.BATCH_CHANNEL))
+                        String.join(
+                                ",",
+                                Bookkeeping.SLOW_CHANNEL,
+                                JdbcConsumers.CHANNEL,
+                                JdbcConsumers.BATCH_CHANNEL,
+                                CATCHING))
                 .config("outbox.consumer.jdbc-batches.batch-size", "5")
                 .config("outbox.consumer.jdbc-batches.slow-after", "1h")
                 .config("outbox.consumer.slow-deposits.batch-size", "50")
@@ -54,7 +61,28 @@ final class Wars {
                             "mp.messaging.incoming.json.value.deserializer",
                             KafkaConsumers.class.getPackageName() + ".JsonConsumer$JsonDeserializer");
         }
-        return war.build();
+        return withCatchers(war).build();
+    }
+
+    static WebArchive catchersOnXa() {
+        String source = Server.current().xa();
+        return withCatchers(new TestWar()
+                        .dataSource(source)
+                        .outbox()
+                        .classes(Catchers.class, CatchingEjb.class, CaughtErrorContract.class, InboxFixture.class)
+                        .unit(source)
+                        .config("outbox.schema", "create")
+                        .config("outbox.attempts.max", "1")
+                        .config("outbox.channels", CATCHING))
+                .build();
+    }
+
+    private static TestWar withCatchers(TestWar war) {
+        return war.config("outbox.consumer.catching-accepted.aborted-transaction", "accept")
+                .config("outbox.inbox.catching-accepted.aborted-transaction", "accept")
+                .config("outbox.consumer.catching-batches.aborted-transaction", "accept")
+                .config("outbox.consumer.catching-batches.batch-size", "5")
+                .config("outbox.consumer.catching-batches.slow-after", "1h");
     }
 
     static boolean hasSmallRye() {
