@@ -3,6 +3,7 @@ package org.eeoutbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import jakarta.json.bind.annotation.JsonbCreator;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -67,6 +68,7 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
      * @throws OutboxMessageException if it is blank, too long, or holds what no database keeps
      * @throws NullPointerException if something is {@code null}
      */
+    @JsonbCreator
     public ReceivedEvent {
         requireNonNull(position, "position");
         if (requireNonNull(id, "id").isBlank() || id.length() > MAX_ID) {

@@ -1,5 +1,6 @@
 package org.eeoutbox.operations;
 
+import jakarta.json.bind.annotation.JsonbCreator;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -36,6 +37,25 @@ public record EventInfo(
         Optional<Waiting> waiting,
         Optional<Failure> failure,
         Optional<String> tenant) {
+
+    /**
+     * The constructor that JSON-B uses.
+     *
+     * @param id its id
+     * @param state where it is
+     * @param aggregate its aggregate and channel
+     * @param type its type
+     * @param version the version of its payload's schema
+     * @param sequence empty for an unordered event
+     * @param payloadBytes empty for a tombstone
+     * @param occurredAt when it was fired
+     * @param since since when it is in its state
+     * @param waiting why it waits, if it does
+     * @param failure its last failure, if any
+     * @param tenant its tenant, if any
+     */
+    @JsonbCreator
+    public EventInfo {}
 
     /**
      * An event without a tenant.

@@ -1,5 +1,6 @@
 package org.eeoutbox.spi;
 
+import jakarta.json.bind.annotation.JsonbCreator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,20 @@ public interface Backlog {
             long quarantined,
             boolean paused,
             Optional<Duration> retryAfterAge) {
+
+        /**
+         * The constructor that JSON-B uses.
+         *
+         * @param pending events that may be published now
+         * @param oldestAge since when the first of those waits
+         * @param waiting events that may not be published yet
+         * @param blocked aggregates whose next event cannot follow
+         * @param quarantined events in quarantine
+         * @param paused whether an operator has paused the channel
+         * @param retryAfterAge the age of the oldest event that waits at its consumer's request
+         */
+        @JsonbCreator
+        public Standing {}
 
         /**
          * Describes a channel on which no consumer has asked for a wait.
