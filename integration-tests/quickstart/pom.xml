@@ -16,7 +16,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <quickstart>${project.basedir}/../../examples/quickstart</quickstart>
-    <it.default>QuickstartIT, OptionalFormatsIT</it.default>
+    <it.default>QuickstartIT, OptionalFormatsIT, DebugInformationIT</it.default>
   </properties>
 
   <dependencies>
