@@ -8,6 +8,7 @@ import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public class OutboxExtension implements Extension {
     private final List<EventType> types = new ArrayList<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final RefusedEvents refusedEvents = new RefusedEvents();
+    private final MissingRelay missingRelay = new MissingRelay();
     private EventTypes eventTypes;
     private CaptureConfig captureConfig;
     private Optional<ReaderSettings> reader = Optional.empty();
@@ -58,6 +60,13 @@ public class OutboxExtension implements Extension {
         eventClasses.addAll(EventClasses.shownBy(type.getAnnotatedType()));
         if (type.getAnnotatedType().getJavaClass().isAnnotationPresent(Outboxed.class)) {
             type.veto();
+        }
+    }
+
+    void noteConsumers(@Observes ProcessManagedBean<?> bean) {
+        if (!ApplicationLoader.isOfAnother(
+                OutboxExtension.class, bean.getBean().getBeanClass().getClassLoader())) {
+            bean.getAnnotatedBeanClass().getMethods().forEach(method -> missingRelay.note(method.getJavaMember()));
         }
     }
 
@@ -86,6 +95,9 @@ public class OutboxExtension implements Extension {
         if (problems.isEmpty()) {
             eventTypes = new EventTypes(types, config);
             observe(discovery, eventTypes);
+            missingRelay
+                    .warning(loader, config, captureConfig.channels())
+                    .ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         }
         // Not later: other extensions start to work after the validation, and what they throw would hide ours.
         problems.forEach(discovery::addDefinitionError);
