@@ -82,6 +82,7 @@ public final class KnownKeys {
             "outbox.inbox.<consumer>.order",
             "outbox.inbox.redelivery-horizon",
             "outbox.inbox.retention",
+            "outbox.payara.auto-commit",
             AesGcmProtector.KEYS_KEY,
             "outbox.payload.max-bytes",
             "outbox.payload.strict",

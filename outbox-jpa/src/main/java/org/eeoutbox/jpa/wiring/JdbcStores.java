@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
@@ -106,6 +107,13 @@ public final class JdbcStores implements Stores {
     @Override
     public List<Store> listed() {
         return List.copyOf(stores.values());
+    }
+
+    /** The data sources of all stores, the default one first. Does not call the application's bean. */
+    Stream<DataSource> dataSources() {
+        return Stream.concat(
+                Stream.of(defaultStore.schema().dataSource()),
+                stores.values().stream().map(store -> store.source().current()));
     }
 
     /** Whether the bean has named a store since the start, even one that was not usable. */

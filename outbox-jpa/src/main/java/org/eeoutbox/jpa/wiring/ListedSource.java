@@ -26,6 +26,10 @@ final class ListedSource implements DataSource {
         this.current = first;
     }
 
+    DataSource current() {
+        return current;
+    }
+
     void replace(DataSource newest) {
         current = newest;
     }

@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.wiring;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
@@ -10,6 +12,9 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.Transactional;
 import java.io.Serializable;
 import java.lang.reflect.Method;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Their pools enlist a connection in the transaction of the thread's current component invocation, and their
  * {@code @Transactional} sets that only for servlets. On any other thread, a plain data source would auto-commit. This
  * sets it just inside the container's interceptor, and leaves code that no consumer has called alone. The server itself
- * clears and restores it around a suspension. No two threads share an invocation.
+ * clears and restores it around a suspension. No two threads share an invocation. {@link PayaraDataSources} decides what
+ * happens to a second non-XA data source.
  */
 @NullMarked
 @Transactional
@@ -33,6 +39,10 @@ public class PayaraEnlistment implements Serializable {
     private static final @Nullable Server SERVER = Server.find();
     private static final ThreadLocal<Boolean> ENTERED = new ThreadLocal<>();
 
+    @Inject
+    @SuppressWarnings({"serial", "NullAway.Init"})
+    private Instance<JdbcStores> stores;
+
     /** For CDI. */
     public PayaraEnlistment() {}
 
@@ -41,19 +51,26 @@ public class PayaraEnlistment implements Serializable {
     }
 
     /**
-     * Has new connections join the thread's transaction, or one that a nested {@code @Transactional} method begins.
+     * Has new connections join the thread's transaction, or one that a nested {@code @Transactional} method begins. The
+     * caller must use the outbox's data source before any other.
      *
      * @return ends that; run it on this thread before the transaction completes
      */
     public static Runnable enter() {
+        return enter(Stream::empty);
+    }
+
+    private static Runnable enter(Supplier<Stream<DataSource>> stores) {
         Server server = SERVER;
         if (server == null) {
             return () -> {};
         }
         Object invocation = server.attach();
+        Runnable uninstall = server.intercept(stores);
         boolean outermost = ENTERED.get() == null;
         ENTERED.set(true);
         return () -> {
+            uninstall.run();
             if (outermost) {
                 ENTERED.remove();
             }
@@ -79,7 +96,7 @@ public class PayaraEnlistment implements Serializable {
         if (!CurrentDelivery.exists() && ENTERED.get() == null) {
             return call.proceed();
         }
-        Runnable leave = enter();
+        Runnable leave = enter(() -> stores.get().dataSources());
         try {
             return call.proceed();
         } finally {
@@ -105,6 +122,7 @@ public class PayaraEnlistment implements Serializable {
         private final Method current;
         private final Method getTransaction;
         private final Method setTransaction;
+        private final Class<?> resourceHandler;
 
         private Server() throws ReflectiveOperationException {
             Class<?> manager = Class.forName(PayaraExtension.INVOCATIONS);
@@ -113,6 +131,8 @@ public class PayaraEnlistment implements Serializable {
             current = manager.getMethod("getCurrentInvocation");
             getTransaction = current.getReturnType().getMethod("getTransaction");
             setTransaction = current.getReturnType().getMethod("setTransaction", Object.class);
+            resourceHandler =
+                    current.getReturnType().getMethod("getResourceHandler").getReturnType();
         }
 
         static @Nullable Server find() {
@@ -140,6 +160,23 @@ public class PayaraEnlistment implements Serializable {
             } catch (ReflectiveOperationException | SystemException e) {
                 throw new IllegalStateException("Cannot pass the transaction to the server's connection pools.", e);
             }
+        }
+
+        /** Returns what ends it. */
+        Runnable intercept(Supplier<Stream<DataSource>> stores) {
+            try {
+                if (current.invoke(invocations) != null) {
+                    PayaraResourceList list = new PayaraResourceList(
+                            new PayaraObject(invocations),
+                            new PayaraObject(transactions),
+                            new PayaraDataSources(stores));
+                    list.install(resourceHandler);
+                    return list::uninstall;
+                }
+            } catch (ReflectiveOperationException | RuntimeException e) {
+                PayaraDataSources.warn(e);
+            }
+            return () -> {};
         }
 
         void detachEnded() {
