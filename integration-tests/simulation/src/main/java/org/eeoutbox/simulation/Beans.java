@@ -1,8 +1,17 @@
 package org.eeoutbox.simulation;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Locale;
+import java.util.Optional;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
@@ -11,8 +20,11 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.simulation.host.Jta;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Event;
+import org.eeoutbox.simulation.oracle.Step;
+import org.eeoutbox.spi.Tenants;
 
 /** The application code of the simulated deployments. */
 final class Beans {
@@ -28,8 +40,81 @@ final class Beans {
         };
     }
 
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Recorded {}
+
+    /** The outermost interceptor also sees the calls that fail in the inbox or in the commit. */
+    @Recorded
+    @Interceptor
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE + 1)
+    static class Recorder {
+        @AroundInvoke
+        Object record(InvocationContext context) throws Exception {
+            String bean = context.getMethod().getDeclaringClass().getSimpleName();
+            Object[] arguments = context.getParameters();
+            Step step = Node.current()
+                    .step(
+                            Step.Kind.INVOKE,
+                            Consumer.valueOf(bean.toUpperCase(Locale.ROOT)),
+                            (String) arguments[0],
+                            (EventMetadata) arguments[1])
+                    .batched(Jta.isOpen())
+                    .begin();
+            Step.Result result = Step.Result.FAILED;
+            try {
+                Object returned = context.proceed();
+                result = Step.Result.OK;
+                return returned;
+            } catch (Exception e) {
+                step.note(e.getClass().getSimpleName());
+                throw e;
+            } finally {
+                step.end(result);
+            }
+        }
+    }
+
+    @ApplicationScoped
+    static class ShopTenants implements Tenants {
+
+        private static final ThreadLocal<String> CURRENT = ThreadLocal.withInitial(() -> "");
+
+        /** Empty if the thread has no tenant. */
+        static String name() {
+            return CURRENT.get();
+        }
+
+        @Override
+        public Optional<String> current() {
+            return Optional.of(name()).filter(tenant -> !tenant.isEmpty());
+        }
+
+        @Override
+        public boolean exists(String tenant) {
+            return Node.current().knows(tenant);
+        }
+
+        @Override
+        public void runAs(String tenant, Runnable call) {
+            String before = name();
+            CURRENT.set(tenant);
+            try {
+                call.run();
+            } finally {
+                CURRENT.set(before);
+            }
+        }
+
+        @Override
+        public Optional<String> derive(EventMetadata event) {
+            return event.header(Stored.TENANT_HEADER);
+        }
+    }
+
     @ApplicationScoped
     static class Billing {
+        @Recorded
         @Incoming(Settings.CHANNEL)
         @Idempotent("billing")
         void on(@ConsumedEvent(type = Event.PLACED) String payload, EventMetadata metadata) throws Exception {
@@ -39,6 +124,7 @@ final class Beans {
 
     @ApplicationScoped
     static class Invoicing {
+        @Recorded
         @Incoming(Settings.CHANNEL)
         @Idempotent("invoicing")
         void on(@ConsumedEvent(type = Event.PLACED) String payload, EventMetadata metadata) throws Exception {
@@ -48,6 +134,7 @@ final class Beans {
 
     @ApplicationScoped
     static class Mailer {
+        @Recorded
         @Incoming(Settings.CHANNEL)
         void on(@ConsumedEvent(type = Event.PLACED) String payload, EventMetadata metadata) throws Exception {
             Node.current().call(Consumer.MAILER, payload, metadata);
@@ -56,6 +143,7 @@ final class Beans {
 
     @ApplicationScoped
     static class Refunds {
+        @Recorded
         @Incoming(Settings.CHANNEL)
         @Idempotent("refunds")
         void on(@ConsumedEvent(type = Event.REFUNDED) String payload, EventMetadata metadata) throws Exception {

@@ -2,13 +2,16 @@ package org.eeoutbox.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Step;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +21,27 @@ import org.reactivestreams.Subscription;
 
 /**
  * A topic of two partitions with one consumer group, and its connector. An ack commits all that came before it. A member that
- * loses a partition goes on with what it has received, as with a real connector, but its acks no longer count. Thread-safe.
+ * loses a partition goes on with what it has received unless the connector revokes it, but its acks no longer count. Thread-safe.
  */
 final class Broker {
 
-    private static final class Partition {
+    /** What the connector can do. */
+    record Connector(boolean hasOffsets, boolean revokes, boolean nackStops) {}
+
+    /** One member's ownership of one partition. */
+    private static final class Ownership {
+        final Member member;
+        final String name;
+        final Assignment assignment = new Assignment();
+        int unanswered;
+
+        Ownership(Member member, String name) {
+            this.member = member;
+            this.name = name;
+        }
+    }
+
+    private final class Partition {
         final int number;
         final List<Stored> log = new ArrayList<>();
         long firstOffset = 1_000;
@@ -31,30 +50,33 @@ final class Broker {
         int generation;
 
         @Nullable
-        Member owner;
+        Ownership owner;
 
         Partition(int number) {
             this.number = number;
         }
 
         void assign(@Nullable Member member) {
-            owner = member;
+            if (owner != null) {
+                revoke(owner);
+            }
+            owner = member == null ? null : new Ownership(member, "p" + number + "." + ++generation);
+            Optional.ofNullable(owner).ifPresent(ownerships::add);
             position = committed;
-            generation++;
         }
     }
 
     private final History history;
-    private final boolean hasOffsets;
-    private final boolean nackStops;
+    private final Connector connector;
+    private final List<Ownership> ownerships = new ArrayList<>();
+    private boolean collecting;
     private final List<Partition> partitions = List.of(new Partition(0), new Partition(1));
     private final List<Member> members = new CopyOnWriteArrayList<>();
 
-    Broker(History history, boolean hasOffsets, boolean nackStops) {
+    Broker(History history, Connector connector) {
         this.history = history;
-        this.hasOffsets = hasOffsets;
-        this.nackStops = nackStops;
-        if (!hasOffsets) {
+        this.connector = connector;
+        if (!connector.hasOffsets()) {
             history.step(Step.Kind.NO_OFFSETS).begin();
         }
     }
@@ -65,6 +87,28 @@ final class Broker {
             partitions.get(Math.floorMod(hash, partitions.size())).log.add(record);
         }
         deliver();
+    }
+
+    /** Delivers the records only when all have been appended. */
+    void together(Runnable appends) {
+        synchronized (this) {
+            collecting = true;
+        }
+        appends.run();
+        synchronized (this) {
+            collecting = false;
+        }
+        deliver();
+    }
+
+    private void revoke(Ownership owner) {
+        if (connector.revokes() && !owner.assignment.isRevoked()) {
+            owner.assignment.revoke();
+            history.step(Step.Kind.REVOKE)
+                    .on(owner.member.node)
+                    .assignment(owner.name)
+                    .begin();
+        }
     }
 
     Publisher<Message<?>> join(String node) {
@@ -89,14 +133,21 @@ final class Broker {
 
     private void assignOrphans() {
         for (Partition partition : partitions) {
-            if (partition.owner == null || !members.contains(partition.owner)) {
+            if (partition.owner == null || !members.contains(partition.owner.member)) {
                 partition.assign(members.isEmpty() ? null : members.get(partition.number % members.size()));
             }
         }
     }
 
-    /** Assigns the partitions anew. The last commits may be lost. */
+    /** Assigns the partitions anew. Running calls may get a moment to finish, and the last commits may be lost. */
     void rebalance(Dice dice) {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(dice.of(0, 200));
+        List<Ownership> owners = new ArrayList<>();
+        synchronized (this) {
+            partitions.forEach(partition -> Optional.ofNullable(partition.owner).ifPresent(owners::add));
+            owners.forEach(this::revoke);
+        }
+        owners.forEach(owner -> owner.assignment.awaitCalls(deadline));
         synchronized (this) {
             for (Partition partition : partitions) {
                 partition.committed = Math.max(0, partition.committed - dice.of(0, 0, 1, 2, 5));
@@ -114,7 +165,7 @@ final class Broker {
                 partition.log.subList(0, partition.committed).clear();
                 partition.committed = 0;
                 partition.firstOffset = 0;
-                partition.assign(partition.owner);
+                partition.assign(partition.owner == null ? null : partition.owner.member);
             }
             history.step(Step.Kind.NO_OFFSETS).note("(the topic is recreated)").begin();
         }
@@ -128,7 +179,12 @@ final class Broker {
 
     synchronized boolean isDrained() {
         return partitions.stream().allMatch(partition -> partition.committed == partition.log.size())
-                && members.stream().allMatch(member -> member.unanswered == 0);
+                && ownerships.stream().allMatch(owner -> !members.contains(owner.member) || isDone(owner));
+    }
+
+    /** The messages of a revoked partition need no ack. */
+    private static boolean isDone(Ownership owner) {
+        return owner.assignment.isRevoked() ? owner.assignment.awaitCalls(System.nanoTime()) : owner.unanswered == 0;
     }
 
     private void deliver() {
@@ -141,7 +197,6 @@ final class Broker {
         final AtomicInteger deliverers = new AtomicInteger();
         volatile @Nullable Subscriber<? super Message<?>> subscriber;
         long demand;
-        int unanswered;
 
         Member(String node) {
             this.node = node;
@@ -177,10 +232,18 @@ final class Broker {
         private @Nullable Received next() {
             synchronized (Broker.this) {
                 for (Partition partition : partitions) {
-                    if (demand > 0 && equals(partition.owner) && partition.position < partition.log.size()) {
+                    Ownership owner = partition.owner;
+                    if (demand > 0
+                            && !collecting
+                            && owner != null
+                            && equals(owner.member)
+                            && !owner.assignment.isRevoked()
+                            && partition.position < partition.log.size()) {
                         demand--;
-                        unanswered++;
-                        return new Received(this, partition, partition.position++);
+                        owner.unanswered++;
+                        return connector.revokes()
+                                ? new Assigned(owner, partition, partition.position++)
+                                : new Received(owner, partition, partition.position++);
                     }
                 }
                 return null;
@@ -188,28 +251,40 @@ final class Broker {
         }
     }
 
-    private final class Received implements Message<Object> {
+    /** A message of a connector that reports revocations. */
+    private final class Assigned extends Received implements Assignment.Member {
 
-        private final Member member;
+        Assigned(Ownership owner, Partition partition, int index) {
+            super(owner, partition, index);
+        }
+
+        @Override
+        public Assignment assignment() {
+            return owner.assignment;
+        }
+    }
+
+    private class Received implements Message<Object> {
+
+        final Ownership owner;
         private final Partition partition;
         private final int index;
-        private final int generation;
         private final Stored record;
         private final Object carrier;
         private final Step step;
 
-        Received(Member member, Partition partition, int index) {
-            this.member = member;
+        Received(Ownership owner, Partition partition, int index) {
+            this.owner = owner;
             this.partition = partition;
             this.index = index;
-            generation = partition.generation;
             record = partition.log.get(index);
             long offset = partition.firstOffset + index;
-            carrier = hasOffsets ? record.asKafkaRecord(partition.number, offset) : record.asMetadata();
+            carrier = connector.hasOffsets() ? record.asKafkaRecord(partition.number, offset) : record.asMetadata();
             step = history.step(Step.Kind.RECEIVE)
-                    .on(member.node)
+                    .on(owner.member.node)
+                    .assignment(owner.name)
                     .of(record.event())
-                    .note(hasOffsets ? "at offset " + offset : "")
+                    .note(connector.hasOffsets() ? "at offset " + offset : "")
                     .begin();
         }
 
@@ -233,7 +308,7 @@ final class Broker {
 
         @Override
         public Function<Throwable, CompletionStage<Void>> getNack() {
-            return cause -> nackStops ? stop(cause) : commit(Step.Result.FAILED);
+            return cause -> connector.nackStops() ? stop(cause) : commit(Step.Result.FAILED);
         }
 
         @Override
@@ -244,8 +319,8 @@ final class Broker {
         private CompletionStage<Void> commit(Step.Result result) {
             synchronized (Broker.this) {
                 step.end(result);
-                member.unanswered--;
-                if (generation == partition.generation) {
+                owner.unanswered--;
+                if (owner.equals(partition.owner)) {
                     partition.committed = Math.max(partition.committed, index + 1);
                 }
             }
@@ -255,7 +330,7 @@ final class Broker {
         /** What SmallRye's {@code failure-strategy=fail} does. */
         private CompletionStage<Void> stop(Throwable cause) {
             step.end(Step.Result.FAILED);
-            leave(member.node);
+            leave(owner.member.node);
             return CompletableFuture.failedStage(cause);
         }
     }

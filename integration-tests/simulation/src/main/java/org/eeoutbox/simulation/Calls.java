@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,9 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.simulation.oracle.Consumer;
-import org.eeoutbox.simulation.oracle.Effect;
 import org.eeoutbox.simulation.oracle.Event;
-import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Step;
 
 /** What consumers do: they leave an effect, and as the seed decides they throw, ask to wait, hang, or ignore the interrupt. Thread-safe. */
@@ -26,6 +25,8 @@ final class Calls {
     private enum Hang {
         NONE,
         INTERRUPTIBLE,
+        /** It goes on with its work when it is interrupted. */
+        SWALLOWS_INTERRUPT,
         IGNORES_INTERRUPT
     }
 
@@ -42,7 +43,6 @@ final class Calls {
     static final Duration BUSY_WAIT = Duration.ofMillis(60);
 
     private final long seed;
-    private final History history;
     private final Tables tables;
     private final double poisonRate;
     private final double failureRate;
@@ -52,11 +52,11 @@ final class Calls {
     private final double waitShare;
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
     private final Set<Event> fixed = ConcurrentHashMap.newKeySet();
+    private final Set<Event> failingFirst = ConcurrentHashMap.newKeySet();
     private volatile boolean healthy;
 
-    Calls(long seed, History history, Tables tables) {
+    Calls(long seed, Tables tables) {
         this.seed = seed;
-        this.history = history;
         this.tables = tables;
         Dice dice = new Dice(seed, "consumers");
         poisonRate = dice.of(0.0, 0.15, 0.15, 0.4);
@@ -77,36 +77,43 @@ final class Calls {
         fixed.add(event);
     }
 
-    void call(String node, Consumer consumer, String payload, boolean fromCopy) throws InterruptedException {
+    /** Each consumer's first call with the event throws an ordinary exception. */
+    void failFirstCalls(Event event) {
+        failingFirst.add(event);
+    }
+
+    void call(Step step, Consumer consumer, String payload) throws InterruptedException {
         Event event = tables.event(payload);
         String key = consumer + " " + event;
-        Dice dice = new Dice(seed, key + " call " + counts.merge(key, 1, Integer::sum));
+        int count = counts.merge(key, 1, Integer::sum);
+        Dice dice = new Dice(seed, key + " call " + count);
         boolean poisoned =
                 new Dice(seed, key).chance(poisonRate) && !fixed.contains(event) && !payload.endsWith(REPAIRED);
         boolean fails = (dice.chance(failureRate) || poisoned) && !healthy;
         Hang hang = Hang.NONE;
         if (dice.chance(hangRate) && !healthy) {
-            hang = ignoresInterrupts && dice.chance(0.3) ? Hang.IGNORES_INTERRUPT : Hang.INTERRUPTIBLE;
+            hang = ignoresInterrupts && dice.chance(0.3)
+                    ? Hang.IGNORES_INTERRUPT
+                    : dice.of(Hang.INTERRUPTIBLE, Hang.SWALLOWS_INTERRUPT);
         }
         boolean effectFirst = dice.chance(0.25);
-        Step step = history.step(Step.Kind.CALL)
-                .on(node)
-                .of(event)
-                .consumer(consumer)
-                .fromCopy(fromCopy)
-                .note(hang == Hang.NONE ? "" : hang == Hang.INTERRUPTIBLE ? "(hangs)" : "(ignores interrupts)")
+        step.note(hang == Hang.NONE ? "" : "(hangs: " + hang.name().toLowerCase(Locale.ROOT) + ")")
                 .begin();
         Step.Result result = Step.Result.FAILED;
         try {
+            if (count == 1 && failingFirst.contains(event)) {
+                step.throwsItself();
+                throw new IllegalStateException("The first call fails.");
+            }
             if (effectFirst) {
-                tables.insert(new Effect(consumer, event, history.tick()));
+                tables.insert(step.effect());
             }
             hang(hang, dice);
             if (fails) {
-                throw failure(dice, step);
+                throw failure(dice, step.throwsItself());
             }
             if (!effectFirst) {
-                tables.insert(new Effect(consumer, event, history.tick()));
+                tables.insert(step.effect());
             }
             result = Step.Result.OK;
         } finally {
@@ -132,6 +139,9 @@ final class Calls {
     private static void hang(Hang hang, Dice dice) throws InterruptedException {
         if (hang == Hang.INTERRUPTIBLE) {
             Thread.sleep(dice.between(20, 500));
+        } else if (hang == Hang.SWALLOWS_INTERRUPT) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(dice.between(20, 500)));
+            Thread.interrupted();
         } else if (hang == Hang.IGNORES_INTERRUPT) {
             long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS);
             while (end - System.nanoTime() > 0) {

@@ -53,7 +53,7 @@ final class Cluster {
     }
 
     private Node newNode(int place) {
-        return new Node("n" + ++starts, world, world.site().application(world.settings(), consumers.get(place)));
+        return new Node("n" + ++starts, world, consumers.get(place));
     }
 
     private void recordDeployed(Consumer consumer) {
@@ -73,7 +73,7 @@ final class Cluster {
     List<String> channels() {
         Settings settings = world.settings();
         Stream<String> parked = consumers().stream()
-                .filter(consumer -> settings.onFailure() == Settings.OnFailure.QUARANTINE)
+                .filter(consumer -> settings.onFailure() == Settings.OnFailure.PARK)
                 .map(consumer -> Settings.CHANNEL + '@' + (consumer == Consumer.MAILER ? "Mailer" : consumer));
         return Stream.concat(Stream.of(Settings.CHANNEL).filter(channel -> settings.local()), parked)
                 .toList();
@@ -91,12 +91,7 @@ final class Cluster {
     void restart(Dice dice) {
         int place = dice.between(0, SIZE - 1);
         if (dice.chance(0.5)) {
-            world.history()
-                    .step(Step.Kind.OUTAGE)
-                    .on(running.get(place).name())
-                    .note("(crash)")
-                    .begin();
-            running.get(place).link.setCut(true);
+            cut(running.get(place), world.history().step(Step.Kind.OUTAGE).note("(crash)"));
             broker.leave(running.get(place).name());
         }
         restart(place, Duration.ofMillis(dice.of(0, 100)));
@@ -155,14 +150,24 @@ final class Cluster {
     /** Cuts one node or both off the database. */
     void beginOutage(Dice dice) {
         for (Node node : dice.of(running, running.subList(0, 1), running.subList(1, SIZE))) {
-            outages.add(world.history().step(Step.Kind.OUTAGE).on(node.name()).begin());
-            node.link.setCut(true);
+            Step outage = world.history().step(Step.Kind.OUTAGE);
+            outages.add(outage);
+            cut(node, outage);
         }
     }
 
+    private void cut(Node node, Step outage) {
+        world.history().atomically(() -> {
+            outage.on(node.name()).begin();
+            node.link.setCut(true);
+        });
+    }
+
     void endOutages() {
-        running.forEach(node -> node.link.setCut(false));
-        outages.forEach(outage -> outage.end(Step.Result.OK));
+        world.history().atomically(() -> {
+            running.forEach(node -> node.link.setCut(false));
+            outages.forEach(outage -> outage.end(Step.Result.OK));
+        });
         outages.clear();
     }
 

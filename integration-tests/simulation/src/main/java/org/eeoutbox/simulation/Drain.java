@@ -83,7 +83,7 @@ final class Drain {
 
     /** On a loaded machine a healthy call can exceed its timeout, again and again. */
     private boolean mayHaveTimedOut(Row row) {
-        return world.settings().timeout().isPresent() && row.errorKind().contains("Timeout");
+        return world.settings().hasTimeout() && row.errorKind().contains("Timeout");
     }
 
     private Violation stuck(List<Row> rows, String reason) {

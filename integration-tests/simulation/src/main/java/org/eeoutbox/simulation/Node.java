@@ -45,11 +45,11 @@ final class Node {
     private final Semaphore polls = new Semaphore(0);
     private volatile boolean stopped;
 
-    Node(String name, World world, Application application) {
+    Node(String name, World world, Set<Consumer> consumers) {
         this.name = name;
         this.world = world;
-        this.application = application;
-        life = world.history().step(Step.Kind.NODE).on(name).begin();
+        this.application = world.site().application(world.settings(), consumers);
+        life = world.history().step(Step.Kind.NODE).on(name).with(consumers).begin();
         engines = application.call(
                 () -> Engines.of(application.beans(), world.site().source(), this::newThread, Recording::new));
     }
@@ -72,13 +72,23 @@ final class Node {
     }
 
     private Thread newThread(Runnable task) {
-        Thread thread = new Thread(
-                () -> {
-                    CURRENT.set(this);
-                    link.enter();
-                    task.run();
-                },
-                "seed-" + world.seed() + "-" + name);
+        Thread thread =
+                new Thread(
+                        () -> {
+                            CURRENT.set(this);
+                            link.enter();
+                            task.run();
+                        },
+                        "seed-" + world.seed() + "-" + name) {
+                    /** An interrupt is how a timeout shows. */
+                    @Override
+                    public void interrupt() {
+                        if (!equals(Thread.currentThread())) {
+                            world.history().step(Step.Kind.INTERRUPT).on(name).begin(this);
+                        }
+                        super.interrupt();
+                    }
+                };
         thread.setDaemon(true);
         thread.setContextClassLoader(application.loader());
         threads.add(thread);
@@ -86,8 +96,24 @@ final class Node {
     }
 
     void call(Consumer consumer, String payload, EventMetadata metadata) throws InterruptedException {
-        world.calls()
-                .call(name, consumer, payload, metadata.header("outbox.method").isPresent());
+        world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload);
+    }
+
+    /** Describes a call on this node. */
+    Step step(Step.Kind kind, Consumer consumer, String payload, EventMetadata metadata) {
+        boolean fromCopy = Stream.of("outbox.method", "outbox.taken-by", "outbox.unknown-to")
+                .anyMatch(header -> metadata.header(header).isPresent());
+        return world.history()
+                .step(kind)
+                .on(name)
+                .of(world.tables().event(payload))
+                .consumer(consumer)
+                .as(Beans.ShopTenants.name())
+                .fromCopy(fromCopy);
+    }
+
+    boolean knows(String tenant) {
+        return world.conditions().exists(tenant);
     }
 
     /** Lets the relay poll, on a thread of the node. */
@@ -173,11 +199,12 @@ final class Node {
         @SuppressWarnings("unchecked") // The parameter of Destination.open.
         public Destination destination(String channel) {
             Destination destination = publisher.destination(channel);
-            return Proxies.of(
-                    Destination.class,
-                    (method, arguments) -> method.getName().equals("open")
-                            ? open(destination, (Supplier<List<List<Claimed>>>) arguments[0])
-                            : Proxies.forward(destination, method, arguments));
+            return Proxies.of(Destination.class, (method, arguments) -> switch (method.getName()) {
+                case "open" -> open(destination, (Supplier<List<List<Claimed>>>) arguments[0]);
+                case "capacity" ->
+                    world.conditions().isStalled() && Tables.consumer(channel) != null ? 0 : destination.capacity();
+                default -> Proxies.forward(destination, method, arguments);
+            });
         }
 
         private Optional<Destination.Sends> open(Destination destination, Supplier<List<List<Claimed>>> chains) {

@@ -44,6 +44,7 @@ final class Operator {
     }
 
     void republish(Row row) {
+        world.tables().forget(row);
         perform(
                 about(Kind.REPUBLISH, row),
                 () -> operations.republish(row.id(), WHY).done());
@@ -75,7 +76,7 @@ final class Operator {
     }
 
     void erase(String aggregate) {
-        AggregateKey key = new AggregateKey(Settings.CHANNEL, Producer.typeOf(aggregate), aggregate);
+        AggregateKey key = new AggregateKey(Settings.CHANNEL, Producer.typeOf(aggregate), storedId(aggregate));
         perform(
                 world.history().step(Kind.ERASE).aggregate(aggregate),
                 () -> operations.erase(key, true, WHY).done());
@@ -85,7 +86,7 @@ final class Operator {
     void replay(String channel, String aggregate) {
         EventCriteria criteria = EventCriteria.in(EventState.PUBLISHED)
                 .channel(channel)
-                .aggregateId(aggregate)
+                .aggregateId(storedId(aggregate))
                 .between(Instant.EPOCH, Instant.now().plusSeconds(60));
         perform(
                 world.history().step(Kind.REPLAY).aggregate(aggregate).consumer(Tables.consumer(channel)),
@@ -117,9 +118,13 @@ final class Operator {
                 .row(row.id());
     }
 
-    private static AggregateKey key(Row row) {
+    private AggregateKey key(Row row) {
         String aggregate = row.event().aggregate();
-        return new AggregateKey(row.channel(), Producer.typeOf(aggregate), aggregate);
+        return new AggregateKey(row.channel(), Producer.typeOf(aggregate), storedId(aggregate));
+    }
+
+    private String storedId(String aggregate) {
+        return Aggregate.of(aggregate, world.settings()).storedId();
     }
 
     private void perform(Step step, BooleanSupplier operation) {

@@ -35,7 +35,7 @@ final class Producer {
         this.broker = broker;
         Settings settings = world.settings();
         Dice dice = new Dice(world.seed(), "producer");
-        aggregates.addAll(OWN.subList(0, dice.of(1, 1, 2, 3)));
+        aggregates.addAll(OWN.subList(0, settings.hasTenants() ? dice.of(2, 3) : dice.of(1, 1, 2, 3)));
         if (!settings.local()) {
             aggregates.addAll(FOREIGN.subList(0, dice.of(0, 0, 1, 2)));
         }
@@ -81,15 +81,38 @@ final class Producer {
         });
     }
 
+    /** Several events of one aggregate that arrive together, so that they can share a batch. One may be a refund. */
+    void burst(Dice dice) {
+        dice.among(aggregates)
+                .ifPresent(aggregate -> broker.together(() -> {
+                    int refund = dice.between(1, 4);
+                    for (int i = dice.between(3, 4); i >= 0; i--) {
+                        String type = i == refund && i < 3 ? Event.REFUNDED : Event.PLACED;
+                        publish(create(aggregate, type, originOf(aggregate), Optional.empty()), false, 0);
+                    }
+                }));
+    }
+
+    /** Empty if all aggregates are retired. */
+    Optional<String> anyAggregate(Dice dice) {
+        return dice.among(aggregates);
+    }
+
+    /** An ordinary event, which fails in its first calls if it is to. */
+    Event produceFor(String aggregate, boolean failing) {
+        Event event = create(aggregate, Event.PLACED, originOf(aggregate), Optional.empty());
+        if (failing) {
+            world.calls().failFirstCalls(event);
+        }
+        publish(event, false, 0);
+        return event;
+    }
+
     /** An ordinary event for each aggregate. */
     List<Event> probe() {
-        List<Event> probes = new ArrayList<>();
-        for (String aggregate : aggregates()) {
-            Event probe = create(aggregate, Event.PLACED, originOf(aggregate), Optional.empty());
-            publish(probe, false, 0);
-            probes.add(probe);
-        }
-        return probes;
+        return aggregates().stream()
+                .map(aggregate -> produceFor(aggregate, false))
+                .toList();
     }
 
     private static Origin originOf(String aggregate) {
@@ -107,6 +130,7 @@ final class Producer {
                 name,
                 id.orElse(UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString()),
                 aggregate,
+                Aggregate.of(aggregate, world.settings()).tenant(),
                 type,
                 origin,
                 origin == Origin.ORDERED ? number : 0);
@@ -123,8 +147,9 @@ final class Producer {
 
     private void publish(Event event, boolean goesMissing, int delayMillis) {
         Instant now = Instant.now();
+        Aggregate aggregate = Aggregate.of(event.aggregate(), world.settings());
         if (world.settings().local()) {
-            OutboxMessage.Builder message = OutboxMessage.about(AGGREGATE_TYPE, event.aggregate())
+            OutboxMessage.Builder message = OutboxMessage.about(AGGREGATE_TYPE, aggregate.id())
                     .channel(Settings.CHANNEL)
                     .type(event.type())
                     .contentType("text/plain")
@@ -134,17 +159,17 @@ final class Producer {
             } else if (event.origin() == Origin.UNORDERED) {
                 message.unordered();
             }
-            world.site().append(message.build());
+            world.site().append(event.tenant(), message.build());
         } else if (goesMissing) {
-            missing.add(new Stored(event, now, now));
+            missing.add(new Stored(event, aggregate, now, now));
         } else {
-            append(new Stored(event, now, now));
+            append(new Stored(event, aggregate, now, now));
         }
     }
 
     private void append(Stored record) {
         appended.add(record);
-        broker.append(new Stored(record.event(), record.occurred(), Instant.now()));
+        broker.append(record.appendedNow());
     }
 
     /** Sends the last few events again, as a relay does that has crashed between their acks and their settlement. */

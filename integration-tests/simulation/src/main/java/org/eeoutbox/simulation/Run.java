@@ -3,6 +3,7 @@ package org.eeoutbox.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.Settings.OnFailure;
@@ -10,6 +11,7 @@ import org.eeoutbox.simulation.Settings.Topology;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Event;
 import org.eeoutbox.simulation.oracle.Oracle;
+import org.eeoutbox.simulation.oracle.Outcome;
 import org.eeoutbox.simulation.oracle.Row;
 import org.eeoutbox.simulation.oracle.Violation;
 
@@ -19,6 +21,9 @@ final class Run {
     private interface Action {
         void perform(Dice dice);
     }
+
+    /** An event waits about a second for its aggregate's parked events. */
+    private static final long HOLD_NANOS = 2_000_000_000L;
 
     private final World world;
     private final Broker broker;
@@ -34,18 +39,23 @@ final class Run {
         plan = new Dice(seed, "plan");
         broker = new Broker(
                 world.history(),
-                plan.chance(0.7) || world.settings().local(),
-                world.settings().onFailure() == OnFailure.STOP);
+                new Broker.Connector(
+                        plan.chance(0.7) || world.settings().local(),
+                        plan.chance(0.7),
+                        world.settings().onFailure() == OnFailure.STOP));
         cluster = new Cluster(world, broker);
         producer = new Producer(world, broker);
         operator = new Operator(world);
     }
 
-    /** Returns the report of a broken promise, with at most so many lines of its history. */
-    Optional<String> run(int lines) {
+    /** Adds the outcomes that it reaches, and returns the report of a broken promise with at most so many lines of history. */
+    Optional<String> run(int lines, Set<Outcome> reached) {
         chooseActions();
         try {
             cluster.start();
+            if (world.settings().onFailure() == OnFailure.PARK && plan.chance(0.25)) {
+                longHold();
+            }
             act();
             probe();
         } finally {
@@ -55,6 +65,7 @@ final class Run {
         Oracle oracle = world.oracle();
         List<Row> rows = Stream.concat(world.tables().unpublished().stream(), world.tables().published().stream())
                 .toList();
+        reached.addAll(oracle.outcomes());
         return Stream.concat(oracle.violations(rows).stream(), undrained.stream())
                 .findFirst()
                 .map(violation -> violation + "\n" + world.settings() + "\n" + oracle.shortened(violation, lines));
@@ -66,7 +77,9 @@ final class Run {
         always(14, producer::produce);
         always(3, this::await);
         sometimes(1, cluster::restart);
-        sometimes(1, this::outage);
+        sometimes(2, this::outage);
+        always(settings.hasBatches() ? 3 : 0, producer::burst);
+        always(settings.hasTenants() ? 1 : 0, this::unknownTenant);
         if (settings.topology() == Topology.ADDS) {
             always(1, dice -> cluster.addRefunds());
         } else if (settings.topology() == Topology.RENAMES) {
@@ -76,7 +89,7 @@ final class Run {
             always(1, producer::sendOneMissing);
             always(1, dice -> cluster.restartStoppedChannels());
             sometimes(3, producer::duplicate);
-            sometimes(2, broker::rebalance);
+            sometimes(3, broker::rebalance);
             sometimes(1, dice -> broker.recreate());
         }
         if (!cluster.channels().isEmpty()) {
@@ -144,6 +157,35 @@ final class Run {
         producer.produce(dice);
         await(dice);
         cluster.endOutages();
+    }
+
+    private void unknownTenant(Dice dice) {
+        producer.anyAggregate(dice).ifPresent(aggregate -> {
+            world.conditions()
+                    .removeTenant(Aggregate.of(aggregate, world.settings()).tenant());
+            producer.produceFor(aggregate, false);
+            await(dice);
+            world.conditions().restoreTenants();
+        });
+    }
+
+    /** An event is parked, and the relays are too slow to deliver the copy while the next event waits for it. */
+    private void longHold() {
+        String aggregate = producer.anyAggregate(plan).orElseThrow();
+        world.conditions().whileStalled(() -> {
+            awaitDelivery(producer.produceFor(aggregate, true));
+            awaitDelivery(producer.produceFor(aggregate, false));
+        });
+    }
+
+    /** The limit only shapes the history. */
+    private void awaitDelivery(Event event) {
+        long deadline = System.nanoTime() + HOLD_NANOS;
+        cluster.poll();
+        cluster.poll();
+        while (!world.history().isDelivered(event) && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(20_000_000);
+        }
     }
 
     private void rename() {

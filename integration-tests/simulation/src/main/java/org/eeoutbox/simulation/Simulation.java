@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -22,7 +24,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.eeoutbox.simulation.host.Databases;
+import org.eeoutbox.simulation.oracle.Outcome;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,10 +35,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bin/simulate",
         sortOptions = false,
+        subcommands = Plant.class,
         exitCodeOnExecutionException = 1,
         description = {
             "Runs the real relay and delivery engine on two nodes, under settings, events, failures and operations"
-                    + " that a seed chooses, and checks the five promises in docs/model/simulation.md.",
+                    + " that a seed chooses, and checks the promises in docs/model/simulation.md.",
             "",
             "Prints a shortened history for each seed that breaks a promise, and then exits with 1."
                     + " Needs JDK 17 and Maven 3.8.",
@@ -42,10 +47,13 @@ import picocli.CommandLine.Option;
         })
 public final class Simulation implements Callable<Integer> {
 
-    private static final int HISTORY_LINES = 70;
+    private static final int HISTORY_LINES = 100;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "number of seeds (default 200)")
-    int seeds = 200;
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "number of seeds (default ${DEFAULT-VALUE}, which cover every pair of settings)")
+    int seeds = Deployments.DEFAULT_SEEDS;
 
     @Option(names = "--from", paramLabel = "S", description = "the first seed (default 0)")
     long from;
@@ -65,6 +73,9 @@ public final class Simulation implements Callable<Integer> {
     @Option(names = "--parallel", paramLabel = "N", description = "seeds that run at once (default 20)")
     int parallel = 20;
 
+    @Option(names = "--fail-fast", description = "stop at the first seed that breaks a promise")
+    boolean failFast;
+
     @Option(names = "--whole", description = "do not leave out the middle of a long history")
     boolean whole;
 
@@ -75,6 +86,8 @@ public final class Simulation implements Callable<Integer> {
     boolean help;
 
     private final AtomicInteger finished = new AtomicInteger();
+
+    private final Set<Outcome> reached = ConcurrentHashMap.newKeySet();
 
     /** Runs the command. */
     public static void main(String[] arguments) {
@@ -94,7 +107,14 @@ public final class Simulation implements Callable<Integer> {
         run(report -> {
             failures.incrementAndGet();
             System.out.println(report);
+            if (failFast) {
+                System.exit(1);
+            }
         });
+        System.out.println(
+                unreached().isEmpty()
+                        ? "Every outcome was reached."
+                        : "Outcomes that no seed has reached: " + unreached());
         System.out.printf(
                 Locale.ROOT,
                 "%d runs of the seeds %d to %d on %s in %d s: %d failed%n",
@@ -132,12 +152,18 @@ public final class Simulation implements Callable<Integer> {
         return finished.get();
     }
 
+    List<Outcome> unreached() {
+        return Stream.of(Outcome.values())
+                .filter(outcome -> !reached.contains(outcome))
+                .toList();
+    }
+
     /** The seeds, grouped by the deployment that they share. */
     private List<List<Long>> blocks() {
         return List.copyOf(LongStream.range(from, from + seeds)
                 .boxed()
-                .collect(Collectors.groupingBy(
-                        seed -> seed / Settings.SEEDS_PER_DEPLOYMENT, TreeMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(seed -> seed / Deployments.SEEDS_EACH, TreeMap::new, Collectors.toList()))
                 .values());
     }
 
@@ -160,11 +186,11 @@ public final class Simulation implements Callable<Integer> {
 
     private Optional<String> run(long seed, Site site) {
         try {
-            return new Run(seed, site).run(whole ? Integer.MAX_VALUE : HISTORY_LINES);
+            return new Run(seed, site).run(whole ? Integer.MAX_VALUE : HISTORY_LINES, reached);
         } catch (RuntimeException e) {
             StringWriter trace = new StringWriter();
             e.printStackTrace(new PrintWriter(trace));
-            return Optional.of("it could not be run\n" + Settings.of(seed) + "\n" + trace);
+            return Optional.of("it could not be run\n" + Deployments.of(seed) + "\n" + trace);
         }
     }
 

@@ -10,16 +10,20 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Effect;
 import org.eeoutbox.simulation.oracle.Event;
+import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Row;
+import org.eeoutbox.simulation.oracle.Step;
 import org.jspecify.annotations.Nullable;
 
 /** One run's view of the database, by plain SQL. A row's payload begins with the name of its event. Thread-safe. */
@@ -38,12 +42,15 @@ final class Tables {
     }
 
     private final DataSource source;
+    private final History history;
     private final Map<String, Event> events = new ConcurrentHashMap<>();
 
+    private final Set<UUID> quarantined = new HashSet<>();
     private final Map<UUID, Object> storedIds = new ConcurrentHashMap<>();
 
     /** Removes what an earlier run has left. */
-    Tables(DataSource source) {
+    Tables(DataSource source, History history) {
+        this.history = history;
         this.source = source;
         EMPTIED.forEach(table -> update(source, "DELETE FROM outbox_" + table));
         update(source, "DELETE FROM effect");
@@ -84,9 +91,25 @@ final class Tables {
                 row -> new Effect(Consumer.valueOf(row.getString(1)), event(row.getString(2)), row.getLong(3)));
     }
 
-    /** On H2 a row that is moving between two tables may be missed. */
-    List<Row> unpublished() {
-        return query(UNPUBLISHED, this::row);
+    /** Records the rows that are new in quarantine. On H2 a row that is moving between two tables may be missed. */
+    synchronized List<Row> unpublished() {
+        List<Row> rows = query(UNPUBLISHED, this::row);
+        for (Row row : rows) {
+            if (row.isQuarantined() && quarantined.add(row.id())) {
+                history.step(Step.Kind.QUARANTINED)
+                        .of(row.event())
+                        .consumer(row.consumer())
+                        .row(row.id())
+                        .note(row.errorKind())
+                        .begin();
+            }
+        }
+        return rows;
+    }
+
+    /** An operator has taken the row out of quarantine, so it is new if it is seen there again. */
+    synchronized void forget(Row row) {
+        quarantined.remove(row.id());
     }
 
     List<Row> published() {

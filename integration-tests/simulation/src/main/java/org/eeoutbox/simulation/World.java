@@ -4,12 +4,14 @@ import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Oracle;
 
 /** What the actors of one run share. */
-record World(long seed, Settings settings, Site site, History history, Tables tables, Calls calls) {
+record World(
+        long seed, Settings settings, Site site, History history, Tables tables, Calls calls, Conditions conditions) {
 
     static World of(long seed, Site site) {
         History history = new History();
-        Tables tables = new Tables(site.source());
-        return new World(seed, Settings.of(seed), site, history, tables, new Calls(seed, history, tables));
+        Tables tables = new Tables(site.source(), history);
+        return new World(
+                seed, Deployments.of(seed), site, history, tables, new Calls(seed, tables), new Conditions(history));
     }
 
     Oracle oracle() {

@@ -11,7 +11,7 @@ class SimulationIT {
 
     @Test
     void consumingKeepsItsPromisesOnH2() throws Exception {
-        assertThat(failures(Product.H2, 0, 100)).isEmpty();
+        assertThat(failures(Product.H2, 0, Deployments.DEFAULT_SEEDS)).isEmpty();
     }
 
     static List<String> failures(Product db, long from, int seeds) throws Exception {
@@ -21,6 +21,7 @@ class SimulationIT {
         simulation.seeds = seeds;
         List<String> reports = new CopyOnWriteArrayList<>();
         assertThat(simulation.run(reports::add)).isEqualTo(seeds);
+        System.out.println("Outcomes that no seed has reached: " + simulation.unreached());
         return reports;
     }
 }

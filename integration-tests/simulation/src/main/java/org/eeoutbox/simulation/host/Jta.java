@@ -51,7 +51,8 @@ public final class Jta implements TransactionServices {
         return jtaPropertyManager.getJTAEnvironmentBean();
     }
 
-    static boolean isOpen() {
+    /** Whether the thread has a transaction. */
+    public static boolean isOpen() {
         int status = REGISTRY.getTransactionStatus();
         return status == Status.STATUS_ACTIVE
                 || status == Status.STATUS_MARKED_ROLLBACK

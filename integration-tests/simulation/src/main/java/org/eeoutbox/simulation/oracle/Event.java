@@ -7,9 +7,12 @@ import java.util.List;
  *
  * @param name unique in a history, and the payload
  * @param id the CloudEvents id, which another producer's different events may share
+ * @param aggregate unique in a history, also among tenants
+ * @param tenant empty in an application without tenants
  * @param sequence the outbox's, or 0
  */
-public record Event(String name, String id, String aggregate, String type, Origin origin, long sequence) {
+public record Event(
+        String name, String id, String aggregate, String tenant, String type, Origin origin, long sequence) {
 
     /** The type that most consumers take. */
     public static final String PLACED = "placed";

@@ -4,12 +4,48 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 import org.eeoutbox.simulation.oracle.Step.Result;
 
 /** The questions that several promises ask of a history and its effects. */
 record Facts(Rules rules, History history, List<Effect> effects) {
+
+    private static final Set<Kind> INTERVENTIONS = Set.of(
+            Kind.REPUBLISH, Kind.REPAIR, Kind.RELEASE, Kind.SKIP, Kind.DISCARD, Kind.ERASE, Kind.REPLAY, Kind.HURRY);
+
+    /** Whether a node has a consumer for the event. */
+    boolean isTakenOn(String node, Event event) {
+        return history.has(step -> step.kind == Kind.NODE && step.node.equals(node) && takes(step, event));
+    }
+
+    /** Whether a node that had started by then has a consumer for the event. */
+    boolean wasKnown(Event event, long before) {
+        return history.has(step -> step.kind == Kind.NODE && step.start < before && takes(step, event));
+    }
+
+    private static boolean takes(Step node, Event event) {
+        return node.consumers.stream().anyMatch(consumer -> consumer.takes(event));
+    }
+
+    /** Whether an operator has acted on the aggregate between two ticks. */
+    boolean hasIntervention(String aggregate, long from, long to) {
+        return history.has(step -> INTERVENTIONS.contains(step.kind)
+                && step.aggregate.equals(aggregate)
+                && step.start < to
+                && step.end > from);
+    }
+
+    /** Whether the result of a send may have been lost, or its row changed, between two ticks. */
+    boolean isRowDisturbed(Step send, long from, long to) {
+        return hasIntervention(send.aggregate, from, to)
+                || history.has(step -> step.kind == Kind.REPLAY && step.aggregate.equals(send.aggregate))
+                || history.has(step -> step.node.equals(send.node)
+                        && (step.kind == Kind.OUTAGE
+                                ? step.start < to && step.end > from
+                                : step.kind == Kind.NODE && step.end < to));
+    }
 
     List<Event> events() {
         return history.where(step -> step.kind == Kind.PRODUCE).stream()
@@ -45,12 +81,13 @@ record Facts(Rules rules, History history, List<Effect> effects) {
         return history.has(step -> step.kind == Kind.DEPLOYED && step.consumer == consumer && step.covers(produced));
     }
 
-    /** For the inbox, events with one id are one. */
+    /** For the inbox, a tenant's events with one id are one. */
     OptionalLong firstEffect(Consumer consumer, Event event) {
         return effects.stream()
                 .filter(effect -> effect.consumer() == consumer)
                 .filter(effect -> consumer.hasInbox()
                         ? effect.event().id().equals(event.id())
+                                && effect.event().tenant().equals(event.tenant())
                         : effect.event().equals(event))
                 .mapToLong(Effect::tick)
                 .min();

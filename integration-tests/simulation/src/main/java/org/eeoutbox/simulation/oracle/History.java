@@ -20,6 +20,11 @@ public final class History {
         step(Step.Kind.NOTE).note(text).begin();
     }
 
+    /** Runs a change together with the step that records it, so that no other step comes between them. */
+    public synchronized void atomically(Runnable change) {
+        change.run();
+    }
+
     /** Advances the clock. */
     public synchronized long tick() {
         return ++clock;
@@ -46,6 +51,14 @@ public final class History {
 
     /** Whether a consumer is being called. */
     public boolean hasOpenCall() {
-        return has(step -> step.kind == Step.Kind.CALL && step.isOpen());
+        return has(step -> step.kind == Step.Kind.INVOKE && step.isOpen());
+    }
+
+    /** Whether the broker or the relay has finished delivering an event, as opposed to a copy of it. */
+    public boolean isDelivered(Event event) {
+        return has(step -> (step.kind == Step.Kind.RECEIVE || step.kind == Step.Kind.SEND)
+                && step.consumer == null
+                && step.isAbout(event)
+                && step.result == Step.Result.OK);
     }
 }

@@ -24,19 +24,50 @@ public final class Oracle {
     }
 
     /**
-     * Checks promises 1 to 4, and as number 6 that consumers are retried as they ask.
+     * Checks every promise but number 5.
      *
      * @param rows all that the outbox's tables hold
      */
     public List<Violation> violations(List<Row> rows) {
+        Invocations invocations = new Invocations(facts);
         return Stream.of(
                         losses(rows),
                         repeats(),
                         new Ordering(facts).violations(),
                         new Removals(facts).violations(rows),
-                        new Retries(facts).violations())
+                        new Retries(facts, invocations).violations(),
+                        new MessageAttempts(facts, invocations).violations(),
+                        new RowAttempts(facts, invocations).violations(),
+                        new Partitions(facts).violations(),
+                        interruptedCommits(invocations),
+                        wrongTenants())
                 .flatMap(each -> each)
                 .toList();
+    }
+
+    /** The ways in which the history's deliveries have ended. */
+    public Set<Outcome> outcomes() {
+        return new Outcomes(facts).find();
+    }
+
+    /** Only the inbox gives a consumer of the simulation a transaction. */
+    private Stream<Violation> interruptedCommits(Invocations invocations) {
+        return facts.history().where(step -> step.kind == Kind.CALL).stream()
+                .filter(call -> requireNonNull(call.consumer).hasInbox() && invocations.wasInterrupted(call))
+                .filter(call -> facts.effects().stream().anyMatch(effect -> effect.tick() == call.effect))
+                .map(call -> new Violation(
+                        9,
+                        call.aggregate,
+                        call.consumer + " was interrupted with " + call.event + ", but has committed."));
+    }
+
+    private Stream<Violation> wrongTenants() {
+        return facts.history().where(step -> step.kind == Kind.CALL).stream()
+                .filter(call -> !call.tenant.equals(requireNonNull(call.event).tenant()))
+                .map(call -> new Violation(
+                        10,
+                        call.aggregate,
+                        call.consumer + " was called with " + call.event + " as '" + call.tenant + "'."));
     }
 
     private Stream<Violation> losses(List<Row> rows) {

@@ -24,11 +24,20 @@ record Ordering(Facts facts) {
             return Stream.empty();
         }
         return facts.orderedWith(event)
-                .filter(other -> consumer.takes(other) && facts.wasDeployed(consumer, other))
+                .filter(other -> (consumer.takes(other) || blocks(other, effect)) && facts.wasDeployed(consumer, other))
                 .filter(other -> facts.firstEffect(consumer, other).orElse(Step.OPEN) > effect.tick())
                 .filter(other -> mustPrecede(other, effect) && !facts.wasPassedOver(consumer, other, effect.tick()))
                 .map(other -> new Violation(
                         3, event.aggregate(), consumer + " has processed " + event + " before " + other + "."));
+    }
+
+    /** An event that nobody takes fails for every consumer, and so holds back its successors unless it is skipped. */
+    private boolean blocks(Event unknown, Effect effect) {
+        return facts.rules().unknown() == Rules.Unknown.FAILS
+                && facts.rules().exhausted() != Rules.Exhausted.DROPPED
+                && !facts.wasKnown(unknown, effect.tick())
+                && !facts.isLate(unknown)
+                && !facts.isLate(effect.event());
     }
 
     private boolean mustPrecede(Event other, Effect effect) {

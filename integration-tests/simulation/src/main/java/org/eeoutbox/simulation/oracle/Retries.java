@@ -5,30 +5,24 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 import org.eeoutbox.simulation.oracle.Step.Result;
 
 /** Unless something interferes, no call comes before the time that a consumer has asked for, and none after a permanent failure. */
-record Retries(Facts facts) {
+record Retries(Facts facts, Invocations invocations) {
 
     private static final int PROMISE = 6;
 
     /** Delays are stored in milliseconds, and databases round their times. */
     private static final Duration ROUNDING = Duration.ofMillis(3);
 
-    private static final Set<Kind> INTERVENTIONS = Set.of(
-            Kind.REPUBLISH, Kind.REPAIR, Kind.RELEASE, Kind.SKIP, Kind.DISCARD, Kind.ERASE, Kind.REPLAY, Kind.HURRY);
-
     /** A timeout replaces what the call throws. After a batch has failed, its events are delivered singly at once. */
     Stream<Violation> violations() {
-        if (facts.rules().timeout().isPresent()) {
-            return Stream.empty();
-        }
-        return facts.history().where(step -> step.permanent || step.askedWait != null).stream()
-                .filter(call -> !facts.rules().batches()
-                        || !requireNonNull(call.consumer).hasInbox())
+        return facts.history().where(step -> step.kind == Kind.INVOKE && !step.batched).stream()
+                .filter(invocation -> !invocations.mayHaveBeenInterrupted(invocation))
+                .flatMap(invocation -> invocations.callOf(invocation).stream())
+                .filter(call -> call.permanent || call.askedWait != null)
                 .flatMap(call -> next(call)
                         .filter(next -> isUndisturbed(call, next))
                         .flatMap(next -> fault(call, next))
@@ -71,9 +65,6 @@ record Retries(Facts facts) {
                 && !history.has(step -> step.kind == Kind.OUTAGE && step.start < next.start)
                 && !history.has(step -> step.kind == Kind.NODE && step.result != Result.OK && step.end < next.start)
                 && !history.has(step -> step.kind == Kind.REPLAY && step.aggregate.equals(call.aggregate))
-                && !history.has(step -> INTERVENTIONS.contains(step.kind)
-                        && step.aggregate.equals(call.aggregate)
-                        && step.start < next.start
-                        && step.end > call.start);
+                && !facts.hasIntervention(call.aggregate, call.start, next.start);
     }
 }

@@ -1,21 +1,23 @@
 package org.eeoutbox.simulation.oracle;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * What the settings mean for the promises.
  *
- * @param keepsUnknown whether an event that no consumer takes must be kept
- * @param batches whether several events may share a transaction
+ * @param attempts the limit of each consumer
  */
 public record Rules(
         boolean local,
         Exhausted exhausted,
         Order order,
-        boolean keepsUnknown,
+        Unknown unknown,
         Optional<Duration> timeout,
-        boolean batches) {
+        Map<Consumer, Integer> attempts) {
 
     /** What becomes of an event whose attempts are used up. */
     public enum Exhausted {
@@ -23,7 +25,18 @@ public record Rules(
         STAYS,
         PARKED,
         DROPPED,
-        DEAD_LETTERED
+        DEAD_LETTERED,
+        /** It is nacked, which stops the channel, and comes again after a restart. */
+        STOPS
+    }
+
+    /** What becomes of an event that no consumer takes. */
+    public enum Unknown {
+        SKIPPED,
+        /** It waits for another deployment. */
+        KEPT,
+        /** It fails for every consumer. */
+        FAILS
     }
 
     /** The inbox's order policy. */
@@ -32,6 +45,14 @@ public record Rules(
         IGNORE,
         REJECT,
         REJECT_LATE
+    }
+
+    boolean keepsUnknown() {
+        return unknown != Unknown.SKIPPED;
+    }
+
+    int attemptsOf(Consumer consumer) {
+        return requireNonNull(attempts.get(consumer));
     }
 
     /** Whether the inbox fails an event that comes after later ones. */

@@ -1,8 +1,11 @@
 package org.eeoutbox.simulation.oracle;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +26,20 @@ public final class Step {
         SEND,
         /** The same for a row that an operator has replayed, or republished after a skip. */
         RESEND,
+        /** The outbox has called a consumer's bean. It encloses the inbox, the method and the commit of a single call. */
+        INVOKE,
+        /** The consumer's method itself. */
         CALL,
+        /** The outbox has interrupted a thread. */
+        INTERRUPT,
+        /** A row has been seen in quarantine. */
+        QUARANTINED,
+        /** The connector has told a node that a partition is no longer its own. */
+        REVOKE,
+        /** A tenant, whose name is the note, does not exist meanwhile. */
+        NO_TENANT,
+        /** The relays deliver no parked copies meanwhile. */
+        STALL,
         /** From when every node that could take an event has the consumer, until one is about to lose it. */
         DEPLOYED,
         REPUBLISH,
@@ -68,12 +84,18 @@ public final class Step {
 
     String aggregate = "";
     String node = "";
-    String note = "";
+    volatile String note = "";
+    String assignment = "";
+    String tenant = "";
+    Set<Consumer> consumers = Set.of();
     boolean fromCopy;
+    boolean batched;
     Instant rowCreated = Instant.MIN;
     long thread;
     long start;
     Instant startedAt = Instant.MIN;
+    volatile long effect;
+    volatile boolean throwsItself;
     volatile boolean permanent;
     volatile @Nullable Duration askedWait;
     volatile Result result = Result.UNKNOWN;
@@ -127,6 +149,30 @@ public final class Step {
         return this;
     }
 
+    /** Marks an invocation as one of a batch. */
+    public Step batched(boolean batched) {
+        this.batched = batched;
+        return this;
+    }
+
+    /** Names one node's ownership of one partition. */
+    public Step assignment(String assignment) {
+        this.assignment = assignment;
+        return this;
+    }
+
+    /** Names the tenant as which a call runs. */
+    public Step as(String tenant) {
+        this.tenant = tenant;
+        return this;
+    }
+
+    /** Names the consumers of a node. */
+    public Step with(Set<Consumer> consumers) {
+        this.consumers = Set.copyOf(consumers);
+        return this;
+    }
+
     /** Adds text for the reader of a history. */
     public Step note(String note) {
         this.note = note;
@@ -135,9 +181,26 @@ public final class Step {
 
     /** Adds the step to its history. */
     public Step begin() {
-        thread = Thread.currentThread().getId();
+        return begin(Thread.currentThread());
+    }
+
+    /** The same for something that happens to another thread. */
+    public Step begin(Thread affected) {
+        thread = affected.getId();
         startedAt = Instant.now();
         history.add(this);
+        return this;
+    }
+
+    /** The effect that a call is about to store. */
+    public Effect effect() {
+        effect = history.tick();
+        return new Effect(requireNonNull(consumer), requireNonNull(event), effect);
+    }
+
+    /** Notes that a call is about to throw an exception of its own. */
+    public Step throwsItself() {
+        throwsItself = true;
         return this;
     }
 
@@ -179,20 +242,29 @@ public final class Step {
 
     @Override
     public String toString() {
-        String whose = consumer == null ? "" : (kind == Kind.CALL || kind == Kind.DEPLOYED ? "" : "@") + consumer;
+        String whose = consumer == null
+                ? ""
+                : (kind == Kind.CALL || kind == Kind.INVOKE || kind == Kind.DEPLOYED ? "" : "@") + consumer;
         String text = Stream.of(
                         node,
                         kind == Kind.NOTE ? "" : kind.name().toLowerCase(Locale.ROOT),
                         event == null ? aggregate : event.name(),
                         whose,
                         fromCopy ? "from a copy" : "",
+                        batched ? "in a batch" : "",
+                        kind == Kind.INVOKE || kind == Kind.INTERRUPT ? "on thread " + thread : "",
+                        assignment,
                         row == null ? "" : "row " + row.toString().substring(32),
                         note,
                         permanent ? "(permanent)" : "",
                         askedWait == null ? "" : "(asks for " + askedWait + ")")
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
-        if (kind == Kind.NOTE || kind == Kind.PRODUCE) {
+        if (kind == Kind.NOTE
+                || kind == Kind.PRODUCE
+                || kind == Kind.INTERRUPT
+                || kind == Kind.QUARANTINED
+                || kind == Kind.REVOKE) {
             return String.format(Locale.ROOT, "%5d       %s", start, text);
         }
         String outcome = isOpen() ? "" : ": " + result.name().toLowerCase(Locale.ROOT);

@@ -10,18 +10,23 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.eeoutbox.simulation.oracle.Rules.Exhausted;
 import org.eeoutbox.simulation.oracle.Rules.Order;
+import org.eeoutbox.simulation.oracle.Rules.Unknown;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 import org.eeoutbox.simulation.oracle.Step.Result;
 import org.junit.jupiter.api.Test;
 
 /** A simulation that passes shows nothing about its oracle, so each promise is broken here once. */
 class OracleTest {
+
+    static final Map<Consumer, Integer> TWO_ATTEMPTS =
+            Map.of(BILLING, 2, MAILER, 2, Consumer.INVOICING, 2, Consumer.REFUNDS, 2);
 
     private static final UUID ROW = UUID.randomUUID();
 
@@ -30,7 +35,7 @@ class OracleTest {
     private Rules rules = rules(false, Order.WARN);
 
     private static Rules rules(boolean local, Order order) {
-        return new Rules(local, Exhausted.PARKED, order, false, Optional.empty(), false);
+        return new Rules(local, Exhausted.PARKED, order, Unknown.SKIPPED, Optional.empty(), TWO_ATTEMPTS);
     }
 
     private void deploy(Consumer consumer) {
@@ -38,7 +43,7 @@ class OracleTest {
     }
 
     private Event produce(long sequence) {
-        Event event = new Event("a" + sequence, "id" + sequence, "a", Event.PLACED, Event.Origin.ORDERED, sequence);
+        Event event = new Event("a" + sequence, "id" + sequence, "a", "", Event.PLACED, Event.Origin.ORDERED, sequence);
         history.step(Kind.PRODUCE).of(event).begin();
         return event;
     }
@@ -198,7 +203,9 @@ class OracleTest {
     }
 
     private void fail(Event event, UnaryOperator<Step> how) {
+        Step invocation = history.step(Kind.INVOKE).of(event).consumer(BILLING).begin();
         how.apply(history.step(Kind.CALL).of(event).consumer(BILLING).begin()).end(Result.FAILED);
+        invocation.end(Result.FAILED);
     }
 
     @Test
@@ -228,11 +235,11 @@ class OracleTest {
 
     @Test
     void aWaitIsNoReasonToSkipAnEvent() {
-        rules = new Rules(false, Exhausted.DROPPED, Order.WARN, false, Optional.empty(), false);
+        rules = new Rules(false, Exhausted.DROPPED, Order.WARN, Unknown.SKIPPED, Optional.empty(), TWO_ATTEMPTS);
         deploy(BILLING);
         fail(receive(produce(1)), call -> call.asksToWait(Duration.ZERO));
 
-        assertThat(broken()).containsExactly(1);
+        assertThat(broken()).containsExactly(1, 7);
     }
 
     @Test
