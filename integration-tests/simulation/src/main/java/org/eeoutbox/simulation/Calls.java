@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,12 @@ final class Calls {
         IGNORES_INTERRUPT
     }
 
+    /** How one of an event's first calls ends. */
+    enum Scripted {
+        FAILS,
+        WAITS
+    }
+
     /** The settings call this one permanent. */
     static final class Invalid extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -52,7 +59,7 @@ final class Calls {
     private final double waitShare;
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
     private final Set<Event> fixed = ConcurrentHashMap.newKeySet();
-    private final Set<Event> failingFirst = ConcurrentHashMap.newKeySet();
+    private final Map<Event, List<Scripted>> scripts = new ConcurrentHashMap<>();
     private volatile boolean healthy;
 
     Calls(long seed, Tables tables) {
@@ -77,9 +84,9 @@ final class Calls {
         fixed.add(event);
     }
 
-    /** Each consumer's first call with the event throws an ordinary exception. */
-    void failFirstCalls(Event event) {
-        failingFirst.add(event);
+    /** Each consumer's first calls with the event end like this, unless it is healthy by then. */
+    void script(Event event, List<Scripted> calls) {
+        scripts.put(event, calls);
     }
 
     void call(Step step, Consumer consumer, String payload) throws InterruptedException {
@@ -101,9 +108,9 @@ final class Calls {
                 .begin();
         Step.Result result = Step.Result.FAILED;
         try {
-            if (count == 1 && failingFirst.contains(event)) {
-                step.throwsItself();
-                throw new IllegalStateException("The first call fails.");
+            List<Scripted> script = scripts.getOrDefault(event, List.of());
+            if (count <= script.size() && !healthy) {
+                throw scripted(script.get(count - 1), step.throwsItself());
             }
             if (effectFirst) {
                 tables.insert(step.effect());
@@ -119,6 +126,14 @@ final class Calls {
         } finally {
             step.end(result);
         }
+    }
+
+    private static RuntimeException scripted(Scripted how, Step call) {
+        if (how == Scripted.FAILS) {
+            return new IllegalStateException("The consumer fails.");
+        }
+        call.asksToWait(Duration.ZERO);
+        return new RetryAfterException("The service is busy.", Duration.ZERO);
     }
 
     /** An ordinary failure, a permanent one or a wait; the latter two by the API or by the settings, and perhaps wrapped. */

@@ -98,21 +98,17 @@ final class Producer {
         return dice.among(aggregates);
     }
 
-    /** An ordinary event, which fails in its first calls if it is to. */
-    Event produceFor(String aggregate, boolean failing) {
+    /** An ordinary event, whose first calls may be scripted. */
+    Event produceFor(String aggregate, Calls.Scripted... firstCalls) {
         Event event = create(aggregate, Event.PLACED, originOf(aggregate), Optional.empty());
-        if (failing) {
-            world.calls().failFirstCalls(event);
-        }
+        world.calls().script(event, List.of(firstCalls));
         publish(event, false, 0);
         return event;
     }
 
     /** An ordinary event for each aggregate. */
     List<Event> probe() {
-        return aggregates().stream()
-                .map(aggregate -> produceFor(aggregate, false))
-                .toList();
+        return aggregates().stream().map(aggregate -> produceFor(aggregate)).toList();
     }
 
     private static Origin originOf(String aggregate) {

@@ -1,5 +1,8 @@
 package org.eeoutbox.simulation;
 
+import static org.eeoutbox.simulation.Calls.Scripted.FAILS;
+import static org.eeoutbox.simulation.Calls.Scripted.WAITS;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +79,7 @@ final class Run {
         Settings settings = world.settings();
         always(14, producer::produce);
         always(3, this::await);
+        always(2, this::useAttempts);
         sometimes(1, cluster::restart);
         sometimes(2, this::outage);
         always(settings.hasBatches() ? 3 : 0, producer::burst);
@@ -159,11 +163,19 @@ final class Run {
         cluster.endOutages();
     }
 
+    /** An event fails as often as the highest limit allows, and asks for waits in between. */
+    private void useAttempts(Dice dice) {
+        producer.anyAggregate(dice)
+                .ifPresent(aggregate ->
+                        producer.produceFor(aggregate, dice.of(WAITS, FAILS), WAITS, FAILS, FAILS, FAILS, FAILS));
+        await(dice);
+    }
+
     private void unknownTenant(Dice dice) {
         producer.anyAggregate(dice).ifPresent(aggregate -> {
             world.conditions()
                     .removeTenant(Aggregate.of(aggregate, world.settings()).tenant());
-            producer.produceFor(aggregate, false);
+            producer.produceFor(aggregate);
             await(dice);
             world.conditions().restoreTenants();
         });
@@ -173,8 +185,8 @@ final class Run {
     private void longHold() {
         String aggregate = producer.anyAggregate(plan).orElseThrow();
         world.conditions().whileStalled(() -> {
-            awaitDelivery(producer.produceFor(aggregate, true));
-            awaitDelivery(producer.produceFor(aggregate, false));
+            awaitDelivery(producer.produceFor(aggregate, FAILS));
+            awaitDelivery(producer.produceFor(aggregate));
         });
     }
 
