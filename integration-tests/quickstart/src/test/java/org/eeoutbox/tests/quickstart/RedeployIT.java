@@ -22,7 +22,7 @@ class RedeployIT {
     Path directory;
 
     @Test
-    void payaraMicroUnloadsEarlierDeployments() throws Exception {
+    void payaraMicroUnloadsEveryDeployment() throws Exception {
         try (PayaraMicro server = PayaraMicro.builder()
                 .quickStart()
                 .jvmArgument("-XX:SoftRefLRUPolicyMSPerMB=0")
@@ -32,12 +32,18 @@ class RedeployIT {
             for (String name : List.of("shop", "shop", "renamed")) {
                 server.undeploy(deployAndOrder(server, name));
             }
-            deployAndOrder(server, "shop");
+            Path last = deployAndOrder(server, "shop");
+            awaitLoadedCopies(server, 1);
 
-            await().atMost(Duration.ofMinutes(1))
-                    .pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(() -> assertThat(loadedCopies(server)).hasSize(1));
+            server.undeploy(last);
+            awaitLoadedCopies(server, 0);
         }
+    }
+
+    private void awaitLoadedCopies(PayaraMicro server, int copies) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(loadedCopies(server)).hasSize(copies));
     }
 
     private Path deployAndOrder(PayaraMicro server, String name) throws Exception {
