@@ -24,13 +24,13 @@ import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ParkedEvent;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Today's store and operations carry on with the parked copies, scheduled events and retention rules of the third release.
+ * Today's store and operations carry on with the parked copies, scheduled events and retention rules since the third release.
  * An aggregate's id names the state that it was in. ReleasedParkingTest in outbox-testing delivers the copies to consumers.
  */
-abstract class ApplicationUpgradeContract extends UpgradedTables {
+abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
 
     private static final String BILLING = "payments@billing";
 
@@ -38,19 +38,23 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
         super(product);
     }
 
-    /** On the release's schema version, and migrated to the latest. */
+    /** On each release's schema version, and migrated to the latest. */
     @java.lang.annotation.Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("upgradesWithParking")
     @interface OnBothSchemas {}
 
-    private void restoreApplication(boolean migrated) throws Exception {
-        restore(ReleasedData.ofApplication(Release.THIRD, product), new Upgrade(Release.THIRD, migrated));
+    static Stream<Upgrade> upgradesWithParking() {
+        return Upgrade.since(Release.THIRD);
+    }
+
+    private void restoreApplication(Upgrade upgrade) throws Exception {
+        restore(ReleasedData.ofApplication(upgrade.release(), product), upgrade);
     }
 
     @OnBothSchemas
-    void operatorsFindParkedCopiesByTheirOriginalIds(boolean migrated) throws Exception {
-        restoreApplication(migrated);
+    void operatorsFindParkedCopiesByTheirOriginalIds(Upgrade upgrade) throws Exception {
+        restoreApplication(upgrade);
 
         assertThat(Stream.of("pending 2", "retry 2", "quarantined 2", "quarantined 5", "skipped 2", "discarded 2")
                         .flatMap(name -> operations.parked(idOf(name)).stream()))
@@ -65,8 +69,8 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
     }
 
     @OnBothSchemas
-    void parkedCopiesAreClaimedInOrderWithTheReleasesSkipsAndRepairs(boolean migrated) throws Exception {
-        restoreApplication(migrated);
+    void parkedCopiesAreClaimedInOrderWithTheReleasesSkipsAndRepairs(Upgrade upgrade) throws Exception {
+        restoreApplication(upgrade);
 
         // The numbers in brackets are the copy's own sequence and its predecessor, which leaves out the skipped ones.
         assertThat(payments())
@@ -100,8 +104,8 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
     }
 
     @OnBothSchemas
-    void operatorsDiscardAndEraseParkedCopies(boolean migrated) throws Exception {
-        restoreApplication(migrated);
+    void operatorsDiscardAndEraseParkedCopies(Upgrade upgrade) throws Exception {
+        restoreApplication(upgrade);
 
         UUID poison = operations.parked(idOf("quarantined 2")).get(0).event().id();
         assertThat(operations.discard(poison, INTENT).done()).isTrue();
@@ -118,8 +122,8 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
     }
 
     @OnBothSchemas
-    void parkedForeignAndEncryptedRecordsAreWhole(boolean migrated) throws Exception {
-        restoreApplication(migrated);
+    void parkedForeignAndEncryptedRecordsAreWhole(Upgrade upgrade) throws Exception {
+        restoreApplication(upgrade);
         republishQuarantine();
 
         List<OutboxMessage> foreign = messages("partner@Importer");
@@ -147,8 +151,8 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
     }
 
     @OnBothSchemas
-    void scheduledEventsArePublishedWhenDueAndStayCancellableUntilThen(boolean migrated) throws Exception {
-        restoreApplication(migrated);
+    void scheduledEventsArePublishedWhenDueAndStayCancellableUntilThen(Upgrade upgrade) throws Exception {
+        restoreApplication(upgrade);
         assertThat(scheduled()).containsExactlyInAnyOrder("due", "later", "cancellable");
 
         assertThat(messages("deadlines")).map(OutboxMessage::aggregateId).containsExactly("due");
@@ -158,8 +162,8 @@ abstract class ApplicationUpgradeContract extends UpgradedTables {
     }
 
     @OnBothSchemas
-    void theRetentionRulesOfOtherApplicationsKeepTheirRows(boolean migrated) throws Exception {
-        restoreApplication(migrated);
+    void theRetentionRulesOfOtherApplicationsKeepTheirRows(Upgrade upgrade) throws Exception {
+        restoreApplication(upgrade);
         List<String> tables = List.of("published", "audit", "inbox", "inbox_sequence");
         List<Long> before = tables.stream().map(this::count).toList();
 

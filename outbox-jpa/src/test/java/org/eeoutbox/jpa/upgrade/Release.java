@@ -4,7 +4,8 @@ package org.eeoutbox.jpa.upgrade;
 enum Release {
     FIRST("b4be424", 2),
     SECOND("b8c7fb19", 3),
-    THIRD("b98b54c4", 4);
+    THIRD("b98b54c4", 4),
+    FOURTH("281f6ca3", 5);
 
     final String commit;
     final int schemaVersion;

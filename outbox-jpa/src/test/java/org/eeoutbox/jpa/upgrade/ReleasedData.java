@@ -61,6 +61,17 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What an application with tenants wrote, whose consumers asked for waits. */
+    static ReleasedData ofTenants(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-tenants.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
+    static boolean hasNewerSchema(Release release) {
+        return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
+                != null;
+    }
+
     private ReleasedData(Release release, String database, String dump, String events) throws IOException {
         LocalDate recorded = LocalDate.parse(
                 DATE.matcher(dump).results().findFirst().orElseThrow().group());

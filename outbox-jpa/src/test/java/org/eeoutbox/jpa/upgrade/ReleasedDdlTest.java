@@ -17,18 +17,22 @@ class ReleasedDdlTest {
         "h2/v2.sql, a6f33b633a1553498c7453149029f172fdb911af6ee2df1b7cef764b521d0c91",
         "h2/v3.sql, 955c3ac729a31ba367d11682b59799a46954bce2158e32e7c50e5d113c69f9c4",
         "h2/v4.sql, ebdae033c1d03c48218e90a8a5f934ffe879c8283543be6daab212e65ec37901",
+        "h2/v5.sql, 9cc8bde0acae1b6fa291dae7edfa4312f39c38bc6e5ab2e906e337c143802901",
         "mariadb/v1.sql, 0f33e249549850f475e08937f7eff33f37dc04f7edab38ac86302516461e00c4",
         "mariadb/v2.sql, 5f5a970ba05950c03f3872bd76c776f3028c217d71e8da628eb0987bfb0873ed",
         "mariadb/v3.sql, 4fe943323adda448b4e76e9b777c8e03a8b4775858994573b99db68a2f1f4c5a",
         "mariadb/v4.sql, 49614a8abaaab7d7763c83c04896307ace2239ff19350ef089447be70b3bd944",
+        "mariadb/v5.sql, 33168a7b5423e84cd4935e6191cf8046fe056d1d325c8ea4447b5d8a6fc0acfb",
         "mysql/v1.sql, 768d5c06c5359ebf5064b1612af68833b8576651d128694a0d259bc1340f996f",
         "mysql/v2.sql, e8c4c713183c813df9ce8e47ff32dc3dfc5ae9563084746a8b469151e26a432c",
         "mysql/v3.sql, 8e7d846e8b4cf66e4ada093b964f41d56d0ce9ffedbbc4c68340afb14dd7d0a1",
         "mysql/v4.sql, 51804ca46917dd3bc86b1889a228569aa87ddbe364d35626c35083c348f1f0a9",
+        "mysql/v5.sql, bb473ddf56d441b410a695cc0575bcfd5ac692f085f81998d9bb130030d76aab",
         "postgresql/v1.sql, a7358537f8e474de6065f9207982e248d598df9bb329c124342926f6999a00d0",
         "postgresql/v2.sql, 7c32402a6ab8c948cdb7f0170bfd48ea7b010d80a32f2e386f955b5f06904b00",
         "postgresql/v3.sql, 9f0b325a8e63c77e93cffe4247ca55b42ae0a52ffa927de2f529045cc24ca0e5",
         "postgresql/v4.sql, ef536b620b012c48692f06533f0e9c471175ae503068d9ba0b7fcbdace254368",
+        "postgresql/v5.sql, b46efdcc94816367756b24415c20c4994a6aea2ed0b1c3bb0c161c38cf9431c0",
     })
     void aReleasedScriptIsUnchanged(String script, String sha256) throws Exception {
         byte[] digest = MessageDigest.getInstance("SHA-256")

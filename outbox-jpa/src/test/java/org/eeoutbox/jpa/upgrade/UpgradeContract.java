@@ -27,7 +27,6 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's code carries on with the tables and rows of each release. An aggregate's id says what state it was in. */
@@ -51,8 +50,11 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     @interface OnEachUpgrade {}
 
     static Stream<Upgrade> upgrades() {
-        return Stream.of(Release.values())
-                .flatMap(release -> Stream.of(new Upgrade(release, false), new Upgrade(release, true)));
+        return Upgrade.since(Release.FIRST);
+    }
+
+    static Stream<Upgrade> upgradesWithFloors() {
+        return Upgrade.since(Release.SECOND);
     }
 
     private void restore(Upgrade upgrade) throws Exception {
@@ -106,10 +108,9 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"SECOND, false", "SECOND, true", "THIRD, false", "THIRD, true"})
-    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(Release release, boolean migrated)
-            throws Exception {
-        restore(new Upgrade(release, migrated));
+    @MethodSource("upgradesWithFloors")
+    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(Upgrade upgrade) throws Exception {
+        restore(upgrade);
         publish(FLOORS);
         Duration week = Duration.ofDays(7);
         RetentionPeriods periods = new RetentionPeriods(week, week, week, Optional.of(Duration.ofDays(1)));

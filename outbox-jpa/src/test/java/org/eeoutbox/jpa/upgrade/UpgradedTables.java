@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
@@ -66,7 +67,16 @@ abstract class UpgradedTables {
     }
 
     /** The data of a release, on its own schema version or migrated to the latest. */
-    record Upgrade(Release release, boolean migrated) {}
+    record Upgrade(Release release, boolean migrated) {
+
+        /** Of this release and the later ones. A release that has the latest schema is not migrated. */
+        static Stream<Upgrade> since(Release first) {
+            return Stream.of(Release.values())
+                    .filter(release -> release.compareTo(first) >= 0)
+                    .flatMap(release -> Stream.of(new Upgrade(release, false), new Upgrade(release, true)))
+                    .filter(upgrade -> !upgrade.migrated() || ReleasedData.hasNewerSchema(upgrade.release()));
+        }
+    }
 
     void restore(ReleasedData data, Upgrade upgrade) throws SQLException {
         database = emptyDatabase();
