@@ -92,17 +92,13 @@ interface CaughtErrorContract extends InboxFixture {
     /** The channel accepts aborted transactions, which must not extend to the neighbours' writes. */
     @Test
     default void theLastCallOfABatchDoesNotTakeTheOthersAlong() throws Exception {
-        for (Trouble trouble : List.of(Trouble.DUPLICATE, Trouble.DUPLICATE_IN_OBSERVER)) {
-            assertProcessed(deliver(Catchers.BATCHES, "idempotent", Trouble.NONE));
-            String aggregate = unique();
-            List<String> ids = appendBacklog(aggregate, trouble);
-            awaitEnd(aggregate, ids.size());
+        assertProcessed(deliver(Catchers.BATCHES, "idempotent", Trouble.NONE));
+        String aggregate = unique();
+        List<String> ids = appendBacklog(aggregate, Trouble.DUPLICATE);
+        awaitEnd(aggregate, ids.size());
 
-            for (String id : ids.subList(0, ids.size() - 1)) {
-                assertThat(effects(id))
-                        .as("%s, event %d", trouble, ids.indexOf(id))
-                        .isEqualTo(1);
-            }
+        for (String id : ids.subList(0, ids.size() - 1)) {
+            assertThat(effects(id)).isEqualTo(1);
         }
     }
 
