@@ -32,6 +32,7 @@ final class LocalClaim implements Destination.Sends {
         private final Function<LocalRow, Attempt> delivery;
         private final @Nullable Link successor;
         private boolean mayBatch;
+        private int joinedSuccessors;
         private @Nullable Attempt attempt;
 
         /** An event that is delivered singly. */
@@ -69,7 +70,22 @@ final class LocalClaim implements Destination.Sends {
                 link.mayBatch = false;
                 joined.add(link.attempt().outstanding().orElseThrow());
             }
+            joinedSuccessors = joined.size() - 1;
             return joined;
+        }
+
+        /** Call it after this event's batch has ended, and before its ack. */
+        void recordSuccessors(DeliveredAhead ahead) {
+            for (Link link = successor; joinedSuccessors > 0 && link != null; link = link.successor) {
+                joinedSuccessors--;
+                ahead.put(
+                        link.row.event().id(),
+                        link.attempt().outstanding().orElseThrow().consumers());
+            }
+        }
+
+        private void retainConsumers(Set<String> remaining) {
+            attempt().outstanding().ifPresent(event -> event.consumers().retainAll(remaining));
         }
 
         private boolean isDone() {
@@ -80,14 +96,18 @@ final class LocalClaim implements Destination.Sends {
 
     private final Map<UUID, Link> links = new HashMap<>();
     private final Function<Link, CompletionStage<Void>> sender;
+    private final DeliveredAhead ahead;
 
     /** An event that has failed before is likely to fail again, and a replayed one to be a duplicate. Neither joins a batch. */
     LocalClaim(
             List<List<Claimed>> chains,
             Supplier<Parking> store,
             Function<LocalRow, Attempt> delivery,
-            Function<Link, CompletionStage<Void>> sender) {
+            Function<Link, CompletionStage<Void>> sender,
+            DeliveredAhead ahead) {
         this.sender = sender;
+        this.ahead = ahead;
+        ahead.removeExpired();
         EmptyQueues queues = new EmptyQueues(() -> aggregates(chains));
         for (List<Claimed> chain : chains) {
             Link link = null;
@@ -113,6 +133,7 @@ final class LocalClaim implements Destination.Sends {
     @Override
     public CompletionStage<Void> send(OutboxEvent event) {
         Link link = requireNonNull(links.get(event.id()));
+        ahead.take(event.id()).filter(remaining -> link.row.isUntried()).ifPresent(link::retainConsumers);
         return link.isDone() ? CompletableFuture.completedStage(null) : sender.apply(link);
     }
 

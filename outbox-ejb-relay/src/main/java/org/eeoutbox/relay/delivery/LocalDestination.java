@@ -41,6 +41,7 @@ final class LocalDestination implements Destination {
     private final Function<OutboxEvent, Optional<String>> whyUnknown;
     private final boolean byClaim;
     private final Map<UUID, Sent> sends = new ConcurrentHashMap<>();
+    private final DeliveredAhead ahead = new DeliveredAhead();
     private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
@@ -101,7 +102,7 @@ final class LocalDestination implements Destination {
         // Only the claim can tell whether a parked copy is untried: a reservation may move its row before the delivery.
         boolean parked = ParkingChannel.parse(channel).isPresent();
         return byClaim || parked
-                ? Optional.of(new LocalClaim(chains.get(), store, delivery, this::submit))
+                ? Optional.of(new LocalClaim(chains.get(), store, delivery, this::submit, ahead))
                 : Optional.empty();
     }
 
@@ -146,6 +147,7 @@ final class LocalDestination implements Destination {
 
         @Override
         public Job.Next run(CallObserver watch) {
+            link.recordSuccessors(ahead);
             Attempt.Result outcome;
             try {
                 outcome = attempt.run(watch);
