@@ -3,7 +3,5 @@
   <persistence-unit name="ledger">
     <jta-data-source>jdbc/ledger</jta-data-source>
     <mapping-file>META-INF/outbox-orm.xml</mapping-file>
-    <!-- Several nodes share the database. -->
-    <shared-cache-mode>NONE</shared-cache-mode>
   </persistence-unit>
 </persistence>

@@ -3,8 +3,6 @@
   <persistence-unit name="ledger">
     <jta-data-source>jdbc/ledger</jta-data-source>
     <mapping-file>META-INF/outbox-orm.xml</mapping-file>
-    <!-- One cache would mix the tenants' databases. -->
-    <shared-cache-mode>NONE</shared-cache-mode>
     <properties>
       <property name="eclipselink.session.customizer" value="org.eeoutbox.stores.TenantRouting"/>
     </properties>

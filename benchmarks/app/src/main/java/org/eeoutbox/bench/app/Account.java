@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.app;
 
-import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.NullMarked;
 /** The row that a business transaction reads and updates. */
 @Entity
 @Table(name = "customer_account")
-@Cacheable(false)
 @NullMarked
 public class Account {
 

@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.app;
 
-import jakarta.persistence.Cacheable;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** A row of the table that Debezium's Outbox Event Router reads. */
 @Entity
 @Table(name = "outboxevent")
-@Cacheable(false)
 @NullMarked
 @SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class DebeziumRow {

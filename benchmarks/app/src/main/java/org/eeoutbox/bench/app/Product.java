@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.app;
 
-import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** What an order transaction reads and leaves unchanged. */
 @Entity
 @Table(name = "product")
-@Cacheable(false)
 @NullMarked
 @SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class Product {

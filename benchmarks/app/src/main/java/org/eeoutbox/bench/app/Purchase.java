@@ -1,7 +1,6 @@
 package org.eeoutbox.bench.app;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import jakarta.persistence.Cacheable;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** The order that an order transaction stores. */
 @Entity
 @Table(name = "purchase")
-@Cacheable(false)
 @NullMarked
 @SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class Purchase {

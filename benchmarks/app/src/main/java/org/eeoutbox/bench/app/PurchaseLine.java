@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.app;
 
-import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** One product of a {@link Purchase}. */
 @Entity
 @Table(name = "purchase_line")
-@Cacheable(false)
 @NullMarked
 @SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class PurchaseLine {
