@@ -17,7 +17,8 @@ enum Distribution {
     OPEN_LIBERTY,
     PAYARA_MICRO_7,
     PAYARA_SERVER,
-    WILDFLY;
+    WILDFLY,
+    WILDFLY_PREVIEW;
 
     Path file() throws IOException {
         Properties coordinates = new Properties();

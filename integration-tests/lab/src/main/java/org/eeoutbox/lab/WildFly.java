@@ -26,6 +26,11 @@ public final class WildFly {
         return new WildFly(Distribution.WILDFLY.unpack(directory));
     }
 
+    /** Installs WildFly Preview, which has Jakarta EE 11 and Hibernate 7, below a directory. */
+    public static WildFly previewIn(Path directory) throws IOException {
+        return new WildFly(Distribution.WILDFLY_PREVIEW.unpack(directory));
+    }
+
     /** Chooses a configuration other than {@code standalone.xml}. */
     public WildFly configuration(String fileName) {
         configuration = fileName;

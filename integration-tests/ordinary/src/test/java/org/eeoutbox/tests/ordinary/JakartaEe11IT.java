@@ -1,0 +1,14 @@
+package org.eeoutbox.tests.ordinary;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.eeoutbox.lab.WildFly;
+
+/** WildFly Preview, with Hibernate 7. */
+class JakartaEe11IT extends WildFlyIT {
+    @Override
+    Server startServer(Path directory, List<Application> applications) throws IOException {
+        return Server.wildFly(WildFly.previewIn(directory), directory, applications, "");
+    }
+}

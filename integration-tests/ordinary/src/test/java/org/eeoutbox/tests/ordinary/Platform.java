@@ -1,0 +1,109 @@
+package org.eeoutbox.tests.ordinary;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import org.awaitility.core.ConditionTimeoutException;
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Deploys the shop twice on one server, with and without batches, and sends both the same traffic: first orders one by
+ * one, then a backlog on each healthy channel, and last the events that cause failures.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class Platform {
+    Application singly;
+    Application batches;
+
+    /** What the server has logged during the orders. */
+    List<String> ordersLog;
+
+    /** What it has logged during the healthy backlogs. */
+    List<String> backlogLog;
+
+    /** All that it has logged before the first failure. */
+    List<String> healthyLog;
+
+    boolean sharedCache;
+
+    private DatabaseServer databaseServer;
+    private Server server;
+
+    abstract Server startServer(Path directory, List<Application> applications) throws IOException;
+
+    DatabaseServer startDatabase() {
+        return Postgres.builder().fsync(false).start();
+    }
+
+    List<Application> both() {
+        return List.of(singly, batches);
+    }
+
+    @BeforeAll
+    void run() throws IOException, SQLException {
+        Path directory = Files.createTempDirectory(
+                Path.of("target").toAbsolutePath(), getClass().getSimpleName());
+        databaseServer = startDatabase();
+        singly = new Application(databaseServer, false);
+        batches = new Application(databaseServer, true);
+        server = startServer(directory, both());
+        for (Application each : both()) {
+            each.open(server.uri());
+        }
+        sharedCache = batches.hasSharedCache();
+
+        int start = server.log().size();
+        for (int order = 1; order <= Channel.ORDERS.events; order++) {
+            for (Application each : both()) {
+                each.fire(Channel.ORDERS, order, order);
+            }
+        }
+        drain(List.of(Channel.ORDERS));
+        ordersLog = server.log().stream().skip(start).toList();
+
+        List<Channel> healthy = Channel.backlogs();
+        for (int i = 0; i < healthy.size(); i++) {
+            fire(List.of(healthy.get(i)));
+            // The slow first channel and three others at a time fit into every server's default pool.
+            if (i > 2) {
+                drain(List.of(healthy.get(i - 2)));
+            }
+        }
+        drain(healthy);
+        drain(List.of(Channel.FORWARDED));
+        healthyLog = server.log();
+        backlogLog = healthyLog.subList(start + ordersLog.size(), healthyLog.size());
+
+        fire(List.of(Channel.CALLS_SINGLETON, Channel.DUPLICATES, Channel.CONFLICTS));
+    }
+
+    private void fire(List<Channel> channels) {
+        channels.forEach(channel -> both().forEach(each -> each.fire(channel)));
+    }
+
+    private void drain(List<Channel> channels) {
+        for (Channel channel : channels) {
+            try {
+                both().forEach(each -> each.awaitDrained(channel));
+            } catch (ConditionTimeoutException ignored) {
+                // The channel's own test reports it, and the other tests still have their results.
+            }
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        if (server != null) {
+            server.stop().run();
+        }
+        if (databaseServer != null) {
+            databaseServer.close();
+        }
+    }
+}

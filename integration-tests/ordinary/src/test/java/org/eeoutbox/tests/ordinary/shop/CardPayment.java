@@ -1,0 +1,15 @@
+package org.eeoutbox.tests.ordinary.shop;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Table;
+
+@Entity
+@Table(name = "card_payment")
+public class CardPayment extends Payment {
+    private int fee;
+
+    @Override
+    public void remind() {
+        fee += 5;
+    }
+}

@@ -1,0 +1,22 @@
+package org.eeoutbox.tests.ordinary.shop;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.persistence.Version;
+
+@Entity
+@Table(name = "contract")
+public class Contract {
+    @Id
+    private String id;
+
+    @Version
+    private int version;
+
+    private int edits;
+
+    public void edit() {
+        edits++;
+    }
+}

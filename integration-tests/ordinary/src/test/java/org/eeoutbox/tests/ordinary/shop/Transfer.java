@@ -1,0 +1,15 @@
+package org.eeoutbox.tests.ordinary.shop;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Table;
+
+@Entity
+@Table(name = "transfer")
+public class Transfer extends Payment {
+    private int reminders;
+
+    @Override
+    public void remind() {
+        reminders++;
+    }
+}
