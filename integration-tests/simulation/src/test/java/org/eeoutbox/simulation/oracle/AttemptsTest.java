@@ -82,7 +82,7 @@ class AttemptsTest {
     void aMessageIsNackedAfterItsAttempts(String calls, boolean allowed) {
         Step message = history.step(Kind.RECEIVE).of(event).begin();
         Runnable endOutage = () -> {};
-        for (String call : calls.split(" ")) {
+        for (String call : calls.split(" ", -1)) {
             endOutage.run();
             endOutage = invoke(call);
         }
@@ -94,7 +94,7 @@ class AttemptsTest {
     @ParameterizedTest
     @CsvSource(textBlock = CASES)
     void aRowIsQuarantinedAfterItsAttempts(String calls, boolean allowed) {
-        for (String call : calls.split(" ")) {
+        for (String call : calls.split(" ", -1)) {
             Step send = history.step(Kind.SEND).of(event).row(ROW).begin();
             Runnable endOutage = invoke(call);
             send.end(Result.FAILED);
