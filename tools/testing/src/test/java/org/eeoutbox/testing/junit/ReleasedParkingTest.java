@@ -12,20 +12,18 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import javax.sql.DataSource;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
@@ -35,6 +33,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -43,8 +42,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * Today's relay and delivery engine take over the copies that b98b54c4 parked; see compatibility/data. An aggregate's id
- * names the state that it was in, and its first payment has been billed.
+ * Today's relay and delivery engine take over the copies that b98b54c4 and 281f6ca3 parked; see compatibility/data. An
+ * aggregate's id names the state that it was in, and its first payment has been billed.
  */
 @OutboxTest(
         beans = ReleasedParkingTest.App.class,
@@ -60,7 +59,6 @@ import org.junit.jupiter.api.Test;
         })
 public class ReleasedParkingTest {
 
-    private static final Path JPA = Path.of("../../outbox-jpa/src");
     private static final String TEXT = "é 漢 🎉";
 
     public static class App {
@@ -105,17 +103,12 @@ public class ReleasedParkingTest {
         public static class Restore {
             void restore(@Observes @Priority(0) @Initialized(ApplicationScoped.class) Object start)
                     throws IOException, NamingException, SQLException {
-                StringBuilder script = new StringBuilder();
-                for (int version = 1; version <= 4; version++) {
-                    script.append(Files.readString(
-                            JPA.resolve("main/resources/META-INF/outbox/ddl/h2/v" + version + ".sql")));
-                }
-                script.append(Files.readString(JPA.resolve("test/resources/released/b98b54c4/h2-application.sql")));
-                try (Connection connection = InitialContext.<DataSource>doLookup("java:app/jdbc/shop")
-                                .getConnection();
-                        Statement statement = connection.createStatement()) {
-                    statement.execute(script.toString());
-                }
+                Config config = ConfigProvider.getConfig();
+                ReleasedTables.restore(
+                        config.getOptionalValue("released.schema", Integer.class)
+                                .orElse(4),
+                        config.getOptionalValue("released.commit", String.class).orElse("b98b54c4")
+                                + "/h2-application.sql");
             }
         }
     }
@@ -135,6 +128,18 @@ public class ReleasedParkingTest {
             deliverAll();
             assertThat(Effects.strings("SELECT MAX(version) FROM outbox_schema"))
                     .containsExactly("4");
+        }
+    }
+
+    /** Its audit has the origin of each skipped or discarded copy. */
+    @Nested
+    @OutboxTest(config = {"released.commit=281f6ca3", "released.schema=5"})
+    class OfTheFourthRelease {
+        @Test
+        void everyCopyTakesEffectOnceAndInOrder() {
+            deliverAll();
+            assertThat(Effects.strings("SELECT id FROM outbox_audit WHERE origin_sequence IS NOT NULL"))
+                    .hasSize(6);
         }
     }
 
@@ -200,6 +205,42 @@ public class ReleasedParkingTest {
                 .toList();
     }
 
+    /** A Kafka record with the key and topic that the recorder gave it. */
+    private record Received(EventMetadata event) implements EventMetadata, BrokerRecord {
+        @Override
+        public Optional<String> attribute(String name) {
+            return event.attribute(name);
+        }
+
+        @Override
+        public Map<String, String> attributes() {
+            return event.attributes();
+        }
+
+        @Override
+        public Optional<String> header(String name) {
+            return event.header(name);
+        }
+
+        @Override
+        public Optional<String> key() {
+            return event.aggregateId();
+        }
+
+        @Override
+        public Map<String, String> details() {
+            return Map.of("topic", "payments", "key", key().orElseThrow());
+        }
+    }
+
+    /** A redelivery has the time of its quarantined copy. With another time, it would be another message. */
+    private static Instant timeOf(UUID id) {
+        return Effects.strings("SELECT headers FROM outbox_quarantine WHERE headers LIKE '%" + id + "%'").stream()
+                .map(headers -> Instant.parse(headers.replaceFirst(".*\"ce.time\":\"([^\"]+).*", "$1")))
+                .findFirst()
+                .orElseGet(Instant::now);
+    }
+
     /** As the recorder makes it, from an aggregate's id and a sequence. */
     private static Envelope payment(String name) {
         String[] parts = name.split(" ", 2);
@@ -209,16 +250,12 @@ public class ReleasedParkingTest {
                 .type("paid")
                 .json("{\"name\":\"" + name + "\"}")
                 .build();
-        return Envelope.of(
+        UUID id = UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
+        Envelope event = Envelope.of(
                 new OutboxEvent(
-                        UUID.nameUUIDFromBytes(name.getBytes(UTF_8)),
-                        message,
-                        OptionalLong.of(sequence),
-                        OptionalLong.of(sequence - 1),
-                        Instant.now(),
-                        0,
-                        sequence),
+                        id, message, OptionalLong.of(sequence), OptionalLong.of(sequence - 1), timeOf(id), 0, sequence),
                 "/bank");
+        return new Envelope(new Received(event.metadata()), event.payload());
     }
 
     private static String hex(String text) {
