@@ -32,7 +32,7 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
 
 /**
- * Runs {@link Payments} twice on one database: with the jars of b98b54c4, and with today's. Each WAR has its own class loader,
+ * Runs {@link Payments} twice on one database: with the jars of a release, and with today's. Each WAR has its own class loader,
  * relay and Kafka consumer group. It reads a topic of its own and {@link #BOTH}, so a test chooses who receives a record.
  */
 final class MixedCluster {
@@ -57,8 +57,6 @@ final class MixedCluster {
     }
 
     static final String BOTH = "both";
-
-    private static final Path RELEASED_JARS = GettingStarted.CHECKOUT.resolve("compatibility/jars/b98b54c4");
 
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
@@ -87,14 +85,16 @@ final class MixedCluster {
             """;
 
     private final Path directory;
+    private final Path releasedJars;
     private Postgres postgres;
     private KafkaBroker kafka;
     private KafkaProducer<String, String> producer;
     private Admin admin;
     private PayaraMicro server;
 
-    MixedCluster(Path directory) {
+    MixedCluster(Path directory, String release) {
         this.directory = directory;
+        this.releasedJars = GettingStarted.CHECKOUT.resolve("compatibility/jars/" + release);
     }
 
     static ConditionFactory eventually() {
@@ -134,7 +134,7 @@ final class MixedCluster {
                         CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat()));
         if (node == Node.OLD) {
             for (String module : List.of("api", "jpa", "ejb-relay")) {
-                war.withLibrary(RELEASED_JARS.resolve("outbox-" + module + ".jar"));
+                war.withLibrary(releasedJars.resolve("outbox-" + module + ".jar"));
             }
         }
         server.deploy(war.path());

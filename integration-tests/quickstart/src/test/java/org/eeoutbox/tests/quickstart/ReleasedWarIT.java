@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.util.Map;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
@@ -22,7 +25,7 @@ class ReleasedWarIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"b4be424", "b98b54c4"})
+    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
@@ -44,7 +47,7 @@ class ReleasedWarIT {
         }
     }
 
-    /** The third release has the same classes and configuration. */
+    /** The third and the fourth release have the same classes and configuration. */
     @Test
     void theQuickstartDeliversToItsTypedConsumer() throws Exception {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b8c7fb19/shop.war"), directory)
@@ -61,15 +64,47 @@ class ReleasedWarIT {
         }
     }
 
+    @Test
+    void eachTenantGetsItsOwnInvoiceOnWildFly() throws Exception {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/281f6ca3/tenants.war"), directory)
+                .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
+        Server.WILDFLY.run(war.path(), directory, (server, log) -> {
+            URI orders = server.resolve("tenants/api/orders");
+            Map<String, Integer> totals = Map.of("acme", 10, "globex", 20);
+            for (String tenant : totals.keySet()) {
+                send(
+                        tenant,
+                        HttpRequest.newBuilder(orders)
+                                .header("Content-Type", "application/x-www-form-urlencoded")
+                                .POST(HttpRequest.BodyPublishers.ofString("id=42&total=" + totals.get(tenant))));
+            }
+            totals.forEach((tenant, total) -> await().atMost(ShopClient.TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(send(tenant, HttpRequest.newBuilder(orders.resolve("orders/invoices"))))
+                                    .containsOnlyOnce("\"total\"")
+                                    .contains("\"total\":" + total)));
+        });
+    }
+
+    private static String send(String tenant, HttpRequest.Builder request) throws IOException, InterruptedException {
+        return ShopClient.send(request.header("Tenant", tenant));
+    }
+
     private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
         War war = War.copy(
-                        GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/" + name + ".war"),
-                        directory)
-                // The first release's poms know no starter, and so get nothing that only the starter adds.
-                .withLibrariesOf(
-                        GettingStarted.WAR,
-                        jar -> !release.equals("b4be424")
-                                || !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));
+                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/" + name + ".war"), directory);
+        switch (release) {
+            // Its poms know no starter, and so get nothing that only the starter adds.
+            case "b4be424" ->
+                war.withLibrariesOf(
+                        GettingStarted.WAR, jar -> !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));
+            case "b98b54c4" -> war.withLibrariesOf(GettingStarted.WAR, jar -> true);
+            default ->
+                war.withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
+                        .withLibrariesOf(
+                                GettingStarted.WAR,
+                                jar -> jar.matches("(outbox-kafka|kafka-clients|slf4j|lz4|snappy|zstd).*"));
+        }
         return PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve(name))

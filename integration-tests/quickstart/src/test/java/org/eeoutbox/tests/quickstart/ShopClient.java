@@ -72,7 +72,7 @@ record ShopClient(URI api) {
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
-    private static String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    static String send(HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> response =
                 HTTP.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response::body).isBetween(200, 299);
