@@ -5,6 +5,7 @@ import jakarta.persistence.Table;
 
 @Entity
 @Table(name = "card_payment")
+@SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class CardPayment extends Payment {
     private int fee;
 

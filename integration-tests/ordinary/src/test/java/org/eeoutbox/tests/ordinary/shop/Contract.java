@@ -7,6 +7,7 @@ import jakarta.persistence.Version;
 
 @Entity
 @Table(name = "contract")
+@SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class Contract {
     @Id
     private String id;

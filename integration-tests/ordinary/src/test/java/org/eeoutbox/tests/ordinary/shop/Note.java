@@ -8,6 +8,7 @@ import java.util.UUID;
 /** What a call has seen. No key prevents a second note of the same call. */
 @Entity
 @Table(name = "note")
+@SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class Note {
     @Id
     private String id;

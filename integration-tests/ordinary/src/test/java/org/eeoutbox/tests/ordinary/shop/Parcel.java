@@ -10,6 +10,7 @@ import jakarta.persistence.Table;
 @Entity
 @Table(name = "parcel")
 @EntityListeners(Parcel.Audit.class)
+@SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class Parcel {
     public static class Audit {
         @PrePersist

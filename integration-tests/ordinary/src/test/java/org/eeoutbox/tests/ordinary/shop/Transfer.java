@@ -5,6 +5,7 @@ import jakarta.persistence.Table;
 
 @Entity
 @Table(name = "transfer")
+@SuppressWarnings("UnusedVariable") // The provider reads the fields.
 public class Transfer extends Payment {
     private int reminders;
 
