@@ -304,7 +304,7 @@ inline takeOut(c)
 	place[c] = NO_COPY
 }
 
-/* ---- nodes: ChannelSubscriber or LocalDestination, Delivery, Hold ------------------------------------------------- */
+/* ---- nodes: ChannelSubscriber or LocalDestination, EventDelivery, Hold -------------------------------------------- */
 
 /* Hold.decide, which locks nothing. */
 inline hold(n)
@@ -469,7 +469,7 @@ end:
 		record[arrivals] = m; receive(n, arrivals); ME.next = (competing -> 0 : arrivals) }
 	PRODUCE(1) PRODUCE(2) PRODUCE(3) PRODUCE(4) PRODUCE(5)
 
-	/* LocalDestination.send: the relay sends an aggregate's first row. Another deployment settles its own. */
+	/* LocalClaim.send: the relay sends an aggregate's first row. Another deployment settles its own. */
 	:: d_step { isLocal && n == owner && ME.phase == IDLE && rows != 0 ->
 		if
 		:: FIRST_ROW == other -> rows = rows & ~BIT(other); excused = excused | BIT(other)
@@ -500,7 +500,7 @@ end:
 	:: d_step { ME.phase == HOLD -> if :: HAS_ROW || mutant == CALL_WITHOUT_ROW -> hold(n) :: else -> idle(n) fi }
 	:: d_step { ME.phase == PARK -> if :: HAS_ROW || mutant == COPY_WITHOUT_ROW -> park(n) :: else -> idle(n) fi }
 
-	/* Dispatcher.deliver: the call ends. */
+	/* Caller.call: the call ends. */
 	:: d_step { ME.phase == CALL && !REJECTED(MINE, NAMED(MINE)) -> process(MINE, false); ME.phase = ACK }
 	:: d_step { ME.phase == CALL && REJECTED(MINE, NAMED(MINE)) && onFailure != RETRY ->
 		printf("node %d: the inbox rejects message %d\n", n, MINE);
@@ -512,7 +512,7 @@ end:
 	:: d_step { ME.phase == CALL && failures > 0 && MAY_MISS(MINE) && onFailure != QUARANTINE ->
 		failures--; printf("node %d: message %d fails, and the inbox notes it\n", n, MINE); MISS(MINE); failed(n) }
 
-	/* Setback: a permanent failure, and a request to be called later. With parking, the copy records either. */
+	/* Verdict: a permanent failure, and a request to be called later. With parking, the copy records either. */
 	:: d_step { ME.phase == CALL && verdicts > 0 ->
 		verdicts--; printf("node %d: message %d fails permanently\n", n, MINE);
 		ME.verdict = (onFailure == QUARANTINE); failed(n) }
@@ -571,7 +571,7 @@ end:
 	od
 }
 
-/* ---- the relay of the parked copies: LocalDestination, Delivery, ParkedCopy --------------------------------------- */
+/* ---- the relay of the parked copies: LocalDestination, CopyDelivery, ParkedCopy ----------------------------------- */
 
 #define DUE(c) (queue[0] == c || place[c] == OUTSIDE || place[c] == REPLAYED)
 

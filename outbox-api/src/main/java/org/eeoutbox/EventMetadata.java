@@ -152,6 +152,39 @@ public interface EventMetadata {
         return attribute("time").map(Timestamps::parse);
     }
 
+    /**
+     * Counts the attempts at this event, including the current one. Outages and requested waits use none. With
+     * {@code on-failure=park}, the call that parks the event does not count either, so the copy's first call is attempt 1 again.
+     *
+     * @return a number from 1; it starts again when an operator republishes the event, or a broker redelivers it
+     */
+    default int attempt() {
+        return 1;
+    }
+
+    /**
+     * Tells whether the event is quarantined, skipped or nacked if this call fails. A consumer can then record the failure, in a
+     * transaction of its own, before it throws.
+     *
+     * @return {@code false} if the event would be retried or parked; a {@link PermanentFailureException} can end the attempts
+     *     earlier
+     */
+    default boolean isLastAttempt() {
+        return false;
+    }
+
+    /**
+     * Describes another attempt at the same event, for example to call a consumer in a test.
+     *
+     * @param attempt the result of {@link #attempt}
+     * @param last the result of {@link #isLastAttempt}
+     * @return a view of this metadata
+     * @throws IllegalArgumentException if the attempt is less than 1
+     */
+    default EventMetadata withAttempt(int attempt, boolean last) {
+        return new AttemptMetadata(this, attempt, last);
+    }
+
     private String required(String name) {
         return attribute(name)
                 .orElseThrow(() -> new OutboxMessageException("The message has no CloudEvents attribute '" + name

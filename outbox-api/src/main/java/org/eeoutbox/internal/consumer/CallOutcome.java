@@ -39,7 +39,7 @@ public final class CallOutcome {
     }
 
     /**
-     * Begins a single call on a channel.
+     * Begins a call on a channel.
      *
      * @param method the consumer
      * @param rollsBack selects the exceptions after which the transaction must not commit, whatever the method declares
@@ -57,7 +57,7 @@ public final class CallOutcome {
      * @return empty in a batch, and for a method that a connector calls
      */
     public Optional<AbortPolicy> abortPolicy() {
-        return Optional.ofNullable(abortPolicy);
+        return Optional.ofNullable(shared == null ? abortPolicy : null);
     }
 
     /**

@@ -1,7 +1,8 @@
 package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Type;
-import java.util.function.Consumer;
+import java.sql.SQLException;
+import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.jspecify.annotations.NullMarked;
@@ -85,10 +86,18 @@ public interface ConsumerSupport {
     /**
      * Runs a batch in a new transaction. Whatever the batch throws rolls that back, and is thrown here.
      *
-     * @param batch stores its events in the inbox, and calls the consumer
-     * @return {@code false} if {@link SharedTransaction#receive} has refused the events; otherwise it has committed
+     * @param batch stores its events in the inbox, calls the consumer, and tells whether the transaction is to commit
+     * @return whether it has committed
      */
-    boolean share(Consumer<SharedTransaction> batch);
+    boolean share(Predicate<SharedTransaction> batch);
+
+    /**
+     * Asks the dialects what an error means. It may come from any database that a consumer uses.
+     *
+     * @param error one exception, whose causes are not considered
+     * @return its class
+     */
+    DatabaseError classify(SQLException error);
 
     /**
      * Unwraps a structured-mode CloudEvent that {@link #read} could not, perhaps after a repair.

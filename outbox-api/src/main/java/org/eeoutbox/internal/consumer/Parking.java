@@ -91,14 +91,6 @@ public interface Parking {
     boolean contains(UUID id);
 
     /**
-     * Finds out whether a copy is being delivered for the first time.
-     *
-     * @param id of its row
-     * @return whether it is pending; one that has failed, or that an operator has acted on, is not
-     */
-    boolean isUntried(UUID id);
-
-    /**
      * Checks that no operator has taken an event from its local consumers.
      *
      * @param row as it was claimed

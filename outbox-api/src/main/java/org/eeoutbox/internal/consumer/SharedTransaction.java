@@ -3,6 +3,7 @@ package org.eeoutbox.internal.consumer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,23 +19,13 @@ public interface SharedTransaction {
      */
     record Entry(EventMetadata event, boolean taken) {}
 
-    /** A call has suspended the shared transaction, as {@code REQUIRES_NEW} does. Its method has not run. */
-    final class Suspended extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        /** Has no stack trace. */
-        public Suspended() {
-            super("The consumer does not join the transaction of its batch.", null, false, false);
-        }
-    }
-
     /**
      * Stores the events in the inbox, before any call.
      *
      * @param consumer the name in {@code @Idempotent}
      * @param events each aggregate's in the order of their calls
      * @param patience how long to wait for another transaction that holds one of the events
-     * @return {@code false} if one is a duplicate or is rejected, in which case the transaction will roll back
+     * @return {@code false} if one is a duplicate or is rejected, or if there is a {@link #difference}; the batch must then not commit
      */
     boolean receive(String consumer, List<Entry> events, Duration patience);
 
@@ -50,12 +41,12 @@ public interface SharedTransaction {
 
     /**
      * Flushes and clears the persistence context, so that the next call starts as a single one would. Throws if the transaction
-     * cannot commit, or if there is a {@link #difference}.
+     * cannot commit. It may find a {@link #difference}.
      */
     void endCall();
 
     /**
-     * Notes that the batch may not give the result of single delivery, so that it rolls back. The first reason is kept.
+     * Notes that the batch may not give the result of single delivery, and so must not commit. The first reason is kept.
      *
      * @param reason the end of a sentence about the consumer, such as "it uses a transaction-scoped bean"
      */
@@ -86,8 +77,9 @@ public interface SharedTransaction {
      * Suspends the transaction for some work.
      *
      * @param work what must not use the transaction's connection
+     * @return its result
      */
-    void outside(Runnable work);
+    boolean outside(BooleanSupplier work);
 
     /**
      * Defers an action, which is dropped if the transaction rolls back.

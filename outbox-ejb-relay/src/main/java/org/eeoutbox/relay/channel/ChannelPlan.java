@@ -7,7 +7,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.IncomingChannel;
-import org.eeoutbox.relay.delivery.LocalChannel;
+import org.eeoutbox.relay.delivery.local.LocalChannel;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -2,14 +2,11 @@ package org.eeoutbox.relay.consumer;
 
 import org.jspecify.annotations.Nullable;
 
-/** Surrounds the calls of consumers, on their threads. Thread-safe. */
+/** Measures the calls of consumers, on their threads. It has no say in their outcome. Thread-safe. */
 @FunctionalInterface
 public interface CallObserver {
 
-    /** Observes nothing. */
-    CallObserver NONE = call -> failure -> {};
-
-    /** A call is about to begin. If this throws an exception, the call fails with that instead. */
+    /** A call is about to begin. */
     Ending started(Call call);
 
     /** Is told how one call has ended. */

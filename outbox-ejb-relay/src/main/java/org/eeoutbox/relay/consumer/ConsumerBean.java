@@ -60,7 +60,12 @@ record ConsumerBean(
     }
 
     /** Returns if the call has succeeded, and leaves nothing of it on the thread. */
-    void call(BeanManager beans, ConsumerSupport support, @Nullable Object payload, CurrentDelivery delivery)
+    void call(
+            BeanManager beans,
+            ConsumerSupport support,
+            @Nullable Object payload,
+            CurrentDelivery delivery,
+            Attempt attempt)
             throws Exception {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         CallOutcome outcome = delivery.outcome();
@@ -70,8 +75,8 @@ record ConsumerBean(
         try {
             Object instance = beans.getReference(bean, view, context);
             DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
-            Object result = delivery.call(
-                    () -> target.invoke(instance, arguments(consumer.takesMessage() ? message : payload, delivery)));
+            Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery.metadata(), attempt);
+            Object result = delivery.call(() -> target.invoke(instance, arguments));
             if (single && support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"
@@ -95,9 +100,10 @@ record ConsumerBean(
         }
     }
 
-    private Object[] arguments(@Nullable Object argument, CurrentDelivery delivery) {
+    private Object[] arguments(@Nullable Object argument, EventMetadata event, Attempt attempt) {
         return Arrays.stream(target.getParameterTypes())
-                .map(type -> type == EventMetadata.class ? delivery.metadata() : argument)
+                .map(type ->
+                        type == EventMetadata.class ? event.withAttempt(attempt.number(), attempt.last()) : argument)
                 .toArray();
     }
 

@@ -3,7 +3,6 @@ package org.eeoutbox.relay.consumer;
 import static java.util.Objects.requireNonNull;
 
 import jakarta.enterprise.inject.Instance;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
@@ -18,18 +18,16 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
-import org.eeoutbox.relay.engine.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands events to the consumers of their channel, wherever they come from. Methods that share a
+ * Knows the consumers of each channel, and which of their methods take an event. Methods that share a
  * {@linkplain Call#consumer name} are one consumer. Thread-safe.
  */
 public final class Dispatcher {
@@ -46,9 +44,6 @@ public final class Dispatcher {
             return byName.values().stream().flatMap(List::stream);
         }
     }
-
-    /** Why a consumer has not processed an event, and the method, or else the consumer, that has failed. */
-    public record Failure(String where, Throwable cause) {}
 
     private final Map<String, Consumers> channels;
     private final ConsumerSupport support;
@@ -119,71 +114,16 @@ public final class Dispatcher {
         return type.cast(invoker.decode(event, type));
     }
 
-    /** Calls those of one consumer's methods that take the event, or else moves its order check past the event. */
-    public Optional<Failure> deliver(
-            String channel, String consumer, Envelope received, TenantScope tenant, CallObserver observer) {
-        boolean idempotent = isIdempotent(channel, consumer);
-        Selection selection;
-        try {
-            selection = select(channel, consumer, received, tenant);
-            if (idempotent && selection.methods().isEmpty()) {
-                skip(selection.event().metadata(), consumer, tenant);
-            }
-        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
-            if (e instanceof TenantException problem) {
-                report(channel, consumer, received, problem);
-            } else if (idempotent && !(e instanceof OutboxOrderException)) {
-                support.failed(consumer);
-            }
-            return Optional.of(new Failure(consumer, e));
-        }
-        RetryPolicy policy = retries(channel).of(consumer);
-        List<Failure> failures = new ArrayList<>();
-        selection.methods().forEach((target, choice) -> {
-            Call call = new Call(
-                    channel,
-                    consumer,
-                    target.traits().name(),
-                    selection.eventFor(choice),
-                    new CallOutcome(
-                            target.consumer().method(),
-                            policy::hasRuleFor,
-                            settings(channel).abortPolicy()));
-            invoker.call(target, choice, call, tenant, observer).ifPresent(cause -> {
-                if (cause instanceof TenantException problem) {
-                    report(channel, consumer, received, problem);
-                } else {
-                    logFailure(call, cause, policy);
-                }
-                failures.add(new Failure(call.method(), cause));
-            });
-        });
-        return failures.stream().findFirst();
-    }
+    /**
+     * The calls that one consumer gets for an event.
+     *
+     * @param event unwrapped, if it was a structured CloudEvent
+     * @param methods empty if the consumer does not take the event
+     */
+    public record Selection(Envelope event, List<Invocation> methods) {}
 
-    /** The event needs a tenant only if the inbox has to advance. */
-    private void skip(EventMetadata event, String consumer, TenantScope tenant) {
-        if (tenancy.isEmpty() || support.checksOrder(event, consumer)) {
-            tenant.run(() -> support.skip(event, consumer));
-        }
-    }
-
-    private void report(String channel, String consumer, Envelope event, TenantException problem) {
-        if (isIdempotent(channel, consumer)) {
-            support.failed(consumer);
-        }
-        ConsumerLog.NO_TENANT.limited(
-                limiter, channel, problem.getCause(), consumer, Call.idOf(event), channel, problem.getMessage());
-    }
-
-    /** The methods of one consumer that take an event. */
-    record Selection(Envelope event, Envelope deserialized, Map<ConsumerBean, EventSelector.Choice> methods) {
-        Envelope eventFor(EventSelector.Choice choice) {
-            return takesBytes(choice) ? event : deserialized;
-        }
-    }
-
-    Selection select(String channel, String consumer, Envelope received, TenantScope tenant) {
+    /** Prepares the calls of those of a consumer's methods that take an event. May block, for a schema registry. */
+    public Selection select(String channel, String consumer, Envelope received, TenantScope tenant, Attempt attempt) {
         Consumers all = of(channel);
         List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
         Envelope event = unwrap(received);
@@ -194,7 +134,31 @@ public final class Dispatcher {
             checkUnknownType(all, consumer, event.metadata());
         }
         // Before the call, whose timeout would blame the event for a slow registry.
-        return new Selection(event, deserialize(all.deserializer(), event, selected.values(), tenant), selected);
+        Envelope deserialized = deserialize(all.deserializer(), event, selected.values(), tenant);
+        RetryPolicy policy = all.retries().of(consumer);
+        List<Invocation> calls = new ArrayList<>(selected.size());
+        selected.forEach((target, choice) -> {
+            CallOutcome outcome = new CallOutcome(
+                    target.consumer().method(),
+                    policy::hasRuleFor,
+                    all.settings().abortPolicy());
+            Call call = new Call(
+                    channel, consumer, target.traits().name(), takesBytes(choice) ? event : deserialized, outcome);
+            calls.add(new Invocation(invoker, target, choice, call, attempt));
+        });
+        return new Selection(event, calls);
+    }
+
+    /** Moves a consumer's order check past an event that it does not take. Only if there is one does the event need a tenant. */
+    public void skip(String channel, String consumer, EventMetadata event, TenantScope tenant) {
+        if (isIdempotent(channel, consumer) && (tenancy.isEmpty() || support.checksOrder(event, consumer))) {
+            tenant.run(() -> support.skip(event, consumer));
+        }
+    }
+
+    /** For work that opens the persistence context, whose callbacks may use request-scoped beans. */
+    public boolean inRequest(BooleanSupplier work) {
+        return invoker.requests().within(work::getAsBoolean);
     }
 
     /** A structured CloudEvent has attributes of its own, which lack a derived tenant. */
@@ -203,11 +167,6 @@ public final class Dispatcher {
         return tenancy.flatMap(any -> received.metadata().tenant())
                 .map(tenant -> WithTenant.of(event, tenant))
                 .orElse(event);
-    }
-
-    /** Begins a batch for a consumer that {@link #whyNoBatches} does not object to. */
-    public ConsumerBatch newBatch(String channel, String consumer, TenantScope tenant) {
-        return new ConsumerBatch(this, invoker, channel, consumer, tenant);
     }
 
     /** Why a consumer's calls cannot share a transaction, as far as its declaration shows. */
@@ -226,21 +185,6 @@ public final class Dispatcher {
             }
         }
         return Optional.empty();
-    }
-
-    /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
-    private void logFailure(Call call, Throwable cause, RetryPolicy policy) {
-        String method = call.method();
-        Duration wait =
-                policy.ruleFor(cause).flatMap(RetryPolicy.Rule::retryAfter).orElse(null);
-        if (wait == null) {
-            ConsumerLog.FAILED.limited(limiter, method, cause, method, call.eventId(), call.channel());
-        } else {
-            ConsumerLog.WAITS.limited(
-                    limiter,
-                    method,
-                    () -> List.of(method, call.eventId(), call.channel(), wait, FailureText.withRootCause(cause)));
-        }
     }
 
     /** A plain producer of Avro or Protobuf sends no event type, which is not needed where there is only one class. */

@@ -5,12 +5,10 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
-import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.relay.engine.RedactedException;
@@ -21,7 +19,7 @@ import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.Upcaster;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one call in a request context of its own: decodes the payload, calls the bean, and redacts a failure. Thread-safe. */
+/** What every {@link Invocation} needs of the application: its beans, and how to decode payloads and redact failures. Thread-safe. */
 final class Invoker {
 
     private final Requests requests;
@@ -61,44 +59,25 @@ final class Invoker {
         return decoder.decode(event, type, 0);
     }
 
-    /** Returns the failure. That may be an {@code Error}, which must not end the channel either. */
-    Optional<Throwable> call(
-            ConsumerBean target, EventSelector.Choice choice, Call call, TenantScope tenant, CallObserver observer) {
-        CallObserver.Ending ending;
-        try {
-            ending = observer.started(call);
-        } catch (RuntimeException refusal) {
-            return Optional.of(refusal);
-        }
-        Throwable failure = null;
-        try {
-            tenant.call(() -> requests.within(() -> invoke(target, choice, call)));
-        } catch (Throwable e) {
-            // After a timeout or a nack, what the method throws is only a consequence.
-            Throwable cause = call.outcome().failure().orElse(e);
-            failure = redaction.appliesTo(call.event().metadata(), cause) ? RedactedException.of(cause) : cause;
-        }
-        ending.ended(failure);
-        return Optional.ofNullable(failure);
+    Requests requests() {
+        return requests;
     }
 
-    private boolean invoke(ConsumerBean target, EventSelector.Choice choice, Call call) throws Exception {
-        Object payload = payload(target, choice, call.event());
-        target.call(
-                beanManager,
-                support,
-                payload,
-                new CurrentDelivery(target.consumer().method(), call.event().metadata(), call.outcome()));
-        return true;
+    BeanManager beanManager() {
+        return beanManager;
     }
 
-    /** For work that opens the persistence context, whose callbacks may use request-scoped beans. */
-    boolean inRequest(BooleanSupplier work) {
-        return requests.within(work::getAsBoolean);
+    ConsumerSupport support() {
+        return support;
+    }
+
+    Throwable redact(EventMetadata event, Throwable failure) {
+        return redaction.appliesTo(event, failure) ? RedactedException.of(failure) : failure;
     }
 
     /** Counts a failure that the inbox does not see, because it comes before the call. */
-    private @Nullable Object payload(ConsumerBean target, EventSelector.Choice choice, Envelope event) {
+    @Nullable
+    Object payload(ConsumerBean target, EventSelector.Choice choice, Envelope event) {
         try {
             return decoder.decode(event, choice.javaType(), choice.version());
         } catch (RuntimeException e) {

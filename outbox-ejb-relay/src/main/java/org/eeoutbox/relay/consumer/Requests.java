@@ -33,10 +33,15 @@ final class Requests {
 
     /** Uses the thread's request if it has one, and otherwise a new one. */
     <T, E extends Exception> T within(Work<T, E> work) throws E {
-        try (Request request = new Request()) {
-            request.controller.activate();
+        try (Request request = open()) {
+            request.activate();
             return work.run();
         }
+    }
+
+    /** The same for a caller that activates and closes the request itself. */
+    Request open() {
+        return new Request();
     }
 
     /** Returns what destroys the beans that the thread's request gets from now on. */
@@ -58,8 +63,12 @@ final class Requests {
         return known;
     }
 
-    private final class Request implements AutoCloseable {
-        final RequestContextController controller = requireNonNullElseGet(idle.poll(), controllers::get);
+    final class Request implements AutoCloseable {
+        private final RequestContextController controller = requireNonNullElseGet(idle.poll(), controllers::get);
+
+        void activate() {
+            controller.activate();
+        }
 
         @Override
         public void close() {

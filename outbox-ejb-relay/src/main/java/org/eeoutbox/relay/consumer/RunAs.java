@@ -21,7 +21,7 @@ record RunAs(Tenants tenants, Requests requests, String tenant) implements Tenan
      * request-scoped beans, apart from those that {@code runAs} has used.
      */
     @Override
-    public TenantScope steps() {
+    public TenantScope steps(Runnable onLeft) {
         Runnable renewBeans = requests.checkpoint();
         return new TenantScope() {
             @Override
@@ -29,7 +29,7 @@ record RunAs(Tenants tenants, Requests requests, String tenant) implements Tenan
                 try {
                     T result = work.run();
                     if (!isCurrent()) {
-                        throw new Left();
+                        onLeft.run();
                     }
                     return result;
                 } finally {

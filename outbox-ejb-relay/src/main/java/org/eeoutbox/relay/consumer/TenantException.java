@@ -1,8 +1,6 @@
 package org.eeoutbox.relay.consumer;
 
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.relay.engine.RedactedException;
 import org.jspecify.annotations.Nullable;
 
 /** An event's tenant is missing or unknown, or cannot be entered. Such an event is kept, whatever {@code on-failure} says. */
@@ -13,11 +11,6 @@ public final class TenantException extends OutboxException {
     /** The message has the cause and the fix. */
     public TenantException(String message, @Nullable Throwable cause) {
         super(message, cause);
-    }
-
-    /** Whether a failure is one of these, or is caused by one. */
-    public static boolean isIn(Throwable failure) {
-        return Causes.of(failure).map(RedactedException::original).anyMatch(TenantException.class::isInstance);
     }
 
     /** A tenant's name for a message. It may come from any producer. */

@@ -13,15 +13,6 @@ public interface TenantScope {
         }
     };
 
-    /** A step of a batch has left the tenant, as an interceptor does that clears it after the call. */
-    final class Left extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        Left() {
-            super("The consumer has left the tenant of its batch.", null, false, false);
-        }
-    }
-
     /** For an event that has no usable tenant: no work runs. */
     static TenantScope refusing(TenantException problem) {
         return new TenantScope() {
@@ -43,8 +34,12 @@ public interface TenantScope {
         });
     }
 
-    /** The scope for the steps of a batch. Ask for it within {@link #call}, and use it only there. It may throw {@link Left}. */
-    default TenantScope steps() {
+    /**
+     * The scope for the steps of a batch. Ask for it within {@link #call}, and use it only there.
+     *
+     * @param onLeft is run if a step has left the tenant, as an interceptor does that clears it after the call
+     */
+    default TenantScope steps(Runnable onLeft) {
         return this;
     }
 }

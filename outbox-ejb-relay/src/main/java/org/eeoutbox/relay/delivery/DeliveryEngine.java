@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -12,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,6 +26,19 @@ import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.delivery.batch.BatchDelivery;
+import org.eeoutbox.relay.delivery.broker.ChannelSubscriber;
+import org.eeoutbox.relay.delivery.call.Caller;
+import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.local.LocalDestination;
+import org.eeoutbox.relay.delivery.local.LocalPublisher;
+import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.route.StoreGate;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.schedule.CallThreads;
+import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.ShardId;
@@ -56,18 +69,15 @@ public final class DeliveryEngine {
     private final Dispatcher dispatcher;
     private final Routes routes;
     private final WorkerThreads threads;
-    private final Map<String, CallScheduler> schedulers = new HashMap<>();
-    private final Map<String, Delivery> deliveries = new HashMap<>();
+    private final Map<String, Scheduler> schedulers = new HashMap<>();
+    private final Map<String, ChannelDeliveries> deliveries = new HashMap<>();
 
     /** Those of the default store. */
     private final Map<String, LocalDestination> destinations = new HashMap<>();
 
-    /** How the rows of each local or parked channel are delivered from a store. */
-    private final Map<String, BiFunction<LocalRow, Tables, Attempt>> attempts = new HashMap<>();
-
     private final Map<String, Listed> listed = new ConcurrentHashMap<>();
     private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
-    private final Calls calls;
+    private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
@@ -75,54 +85,47 @@ public final class DeliveryEngine {
         this.dispatcher = dispatcher;
         this.routes = new Routes(dispatcher, parking, false);
         this.threads = threads;
-        this.calls = new Calls(dispatcher, () -> stopping);
-        for (String channel : dispatcher.channels()) {
-            ConsumerSettings settings = dispatcher.settings(channel);
-            int concurrency =
-                    settings.concurrency().orElse(dispatcher.isLocal(channel) ? defaults.localConcurrency() : 1);
-            Delivery delivery = new Delivery(channel, dispatcher, calls, routes, settings.parks(), this::parked);
-            CallScheduler scheduler =
-                    new CallScheduler(settings, concurrency, threads, System::nanoTime, delivery.batches());
-            schedulers.put(channel, scheduler);
-            deliveries.put(channel, delivery);
-            if (dispatcher.isLocal(channel)) {
-                attempts.put(channel, (row, store) -> delivery.local(row, store, defaults.source()));
-                destinations.put(
-                        channel,
-                        new LocalDestination(
-                                channel,
-                                scheduler,
-                                parking,
-                                attemptsIn(routes.defaultStore(), channel),
-                                dispatcher::whyUnknown,
-                                settings.parks() || settings.batchSize() > 1));
-            }
-            for (String consumer : settings.parks() ? dispatcher.consumers(channel) : List.<String>of()) {
-                String parked = Parking.channel(channel, consumer);
-                attempts.put(parked, (row, store) -> delivery.parked(row, store, consumer));
-                destinations.put(
-                        parked,
-                        new LocalDestination(
-                                parked,
-                                scheduler,
-                                parking,
-                                attemptsIn(routes.defaultStore(), parked),
-                                event -> delivery.whyUnknown(consumer, event)));
-            }
-        }
+        dispatcher.channels().forEach(channel -> add(channel, defaults));
     }
 
-    private Function<LocalRow, Attempt> attemptsIn(Tables store, String channel) {
-        BiFunction<LocalRow, Tables, Attempt> attempt = requireNonNull(attempts.get(channel));
-        return row -> attempt.apply(row, store);
+    private void add(String channel, Defaults defaults) {
+        ConsumerSettings settings = dispatcher.settings(channel);
+        boolean local = dispatcher.isLocal(channel);
+        int concurrency = settings.concurrency().orElse(local ? defaults.localConcurrency() : 1);
+        Caller caller = new Caller(dispatcher, channel, observers, () -> stopping);
+        ChannelDeliveries events =
+                new ChannelDeliveries(channel, dispatcher, caller, routes, Hold.of(dispatcher, channel, this::parked));
+        StoreGate gate = new StoreGate(settings, System::nanoTime);
+        Scheduler scheduler = new Scheduler(
+                settings,
+                new CallThreads(concurrency, settings.spareThreads(), threads),
+                System::nanoTime,
+                BatchDelivery.of(dispatcher, events),
+                gate);
+        schedulers.put(channel, scheduler);
+        deliveries.put(channel, events);
+        if (local) {
+            var consumers = new LocalDestination.Consumers(
+                    row -> events.local(row, defaults.source()), dispatcher::whyUnknown, /* batches= */ true);
+            destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
+        }
+        events.holds().forEach((consumer, hold) -> {
+            var consumers = new LocalDestination.Consumers(
+                    row -> events.parked(row, consumer, recorded -> true),
+                    copy -> events.whyUnknown(consumer, copy),
+                    /* batches= */ false);
+            destinations.put(
+                    hold.channel(),
+                    new LocalDestination(hold.channel(), scheduler, gate, consumers, routes.defaultStore()));
+        });
     }
 
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
     public void observe(CallObserver observer) {
-        calls.observe(observer);
+        observers.add(observer);
     }
 
-    /** A listed store may have no relay yet. */
+    /** Wakes the relay for a new copy. A listed store may have no relay yet. */
     private void parked(String store, ShardId shard) {
         Optional<Map<String, LocalDestination>> ofStore = store.equals(Tenants.DEFAULT_STORE)
                 ? Optional.of(destinations)
@@ -145,7 +148,7 @@ public final class DeliveryEngine {
         }
         Tables tables = routes.tablesOf(store);
         Map<String, LocalDestination> own = new HashMap<>();
-        destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables, attemptsIn(tables, channel))));
+        destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables)));
         Listed added = new Listed(store, Map.copyOf(own));
         Optional.ofNullable(listed.put(store.name(), added)).ifPresent(Listed::close);
         return new LocalPublisher(brokers, added.destinations());
@@ -170,32 +173,32 @@ public final class DeliveryEngine {
             String channel,
             org.reactivestreams.Publisher<? extends Message<?>> stream,
             Function<Message<?>, @Nullable Assignment> assignments) {
-        Delivery delivery = requireNonNull(deliveries.get(channel));
         var consumers = new ChannelSubscriber.Consumers(
-                dispatcher.support()::read, arrivals(delivery), () -> dispatcher.reportFailure(channel));
+                dispatcher.support()::read,
+                arrivals(requireNonNull(deliveries.get(channel))),
+                () -> dispatcher.reportFailure(channel));
         var subscriber = new ChannelSubscriber(
-                dispatcher.settings(channel),
-                dispatcher.retries(channel).channel().attempts(),
-                requireNonNull(schedulers.get(channel)),
-                consumers,
-                assignments);
+                dispatcher.settings(channel), requireNonNull(schedulers.get(channel)), consumers, assignments);
         subscribers.add(subscriber);
         subscriber.subscribeTo(stream);
     }
 
     /** {@code Tenants.derive} is the application's code, and a connector's thread lacks the application's context. */
-    private Function<Envelope, Attempt> arrivals(Delivery delivery) {
+    private Function<Supplier<Envelope>, Delivery> arrivals(ChannelDeliveries channel) {
         if (!routes.hasTenants()) {
-            return delivery::received;
+            return channel::received;
         }
         Executor context = threads.parts();
         return event -> {
-            if (event.metadata().tenant().isPresent()) {
-                return delivery.received(event);
+            AtomicReference<@Nullable Delivery> delivery = new AtomicReference<>();
+            try {
+                if (event.get().metadata().tenant().isEmpty()) {
+                    context.execute(() -> delivery.set(channel.received(event)));
+                }
+            } catch (RuntimeException | LinkageError e) {
+                // The delivery tries again on a managed thread, and fails there with the cause.
             }
-            AtomicReference<Attempt> attempt = new AtomicReference<>();
-            context.execute(() -> attempt.set(delivery.received(event)));
-            return requireNonNull(attempt.get());
+            return requireNonNullElseGet(delivery.get(), () -> channel.received(event));
         };
     }
 
@@ -230,7 +233,7 @@ public final class DeliveryEngine {
 
     /** No consumer is called before this. */
     public void start() {
-        schedulers.values().forEach(CallScheduler::start);
+        schedulers.values().forEach(Scheduler::start);
     }
 
     /**
@@ -246,7 +249,7 @@ public final class DeliveryEngine {
             stopRelay.run();
         } finally {
             subscribers.forEach(subscriber -> subscriber.awaitDrained(deadline));
-            schedulers.values().forEach(CallScheduler::stop);
+            schedulers.values().forEach(Scheduler::stop);
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
             dispatcher.closeDeserializers();
         }

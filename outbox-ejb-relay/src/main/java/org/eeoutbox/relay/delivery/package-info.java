@@ -1,4 +1,13 @@
-/** Feeds the dispatcher, on managed threads: from the relay, or from a connector. Not for use by applications. */
+/**
+ * Delivers events to typed consumers. Not for use by applications.
+ *
+ * <pre>
+ * source ──▶ schedule ──▶ call ──▶ verdict ──▶ table ──▶ action
+ * local, broker                    rules                 carried out by the source, or by park
+ * </pre>
+ *
+ * <p>This package only wires those parts together.
+ */
 @NullMarked
 package org.eeoutbox.relay.delivery;
 

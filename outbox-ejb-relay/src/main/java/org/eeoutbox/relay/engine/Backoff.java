@@ -17,11 +17,6 @@ public final class Backoff {
         this.random = random;
     }
 
-    /** The same jitter with other limits. */
-    Backoff with(RelayConfig.Retry retry) {
-        return new Backoff(retry.minDelay().toNanos(), retry.maxDelay().toNanos(), random);
-    }
-
     /** The delay in nanoseconds after the given number of failures in a row, from 1. */
     public long after(int failures) {
         return jitter(Math.min(maxNanos, minNanos * (double) (1L << Math.min(failures - 1, MAX_DOUBLINGS))));

@@ -70,9 +70,6 @@ public interface Destination {
         return "";
     }
 
-    /** The claim of a tracked send is about to end, after which operators can change or remove its event. */
-    default void claimEnds(OutboxEvent event) {}
-
     /** Registers what to run, on any thread, when the destination has itself committed events to its channel. */
     default void onStored(Consumer<ShardId> wake) {}
 

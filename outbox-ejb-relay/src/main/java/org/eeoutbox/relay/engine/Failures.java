@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -38,9 +37,15 @@ final class Failures {
      * likes: without an answer the batch, and with it its shard, would never be given back.
      */
     Trouble sort(OutboxEvent event, Throwable failure) {
-        if (failure instanceof TimeoutException) {
-            return Trouble.UNKNOWN;
-        }
+        return failure instanceof TimeoutException ? Trouble.UNKNOWN : classify(event, failure);
+    }
+
+    /** The consumers' own decision, unless the application's classifier overrules it. */
+    Trouble sort(OutboxEvent event, ConsumerNack nack) {
+        return nack.trouble(classify(event, nack.getCause()));
+    }
+
+    private Trouble classify(OutboxEvent event, Throwable failure) {
         Throwable cause = RedactedException.original(failure);
         try {
             Trouble trouble = classifier.classify(event, cause);
@@ -57,22 +62,34 @@ final class Failures {
 
     /** A failed attempt of an event, through its own fault. */
     Failed attempt(Claimed claimed, Throwable cause, boolean hopeless) {
-        return attempt(claimed, cause, new RetryTerms(List.of(config.retry()), hopeless, Duration.ZERO));
+        Optional<Duration> retryAfter = hopeless ? Optional.empty() : retryAfter(claimed);
+        return new Failed(
+                claimed, true, kind(cause), FailureText.withRootCause(cause), retryAfter, holds(claimed.event()));
     }
 
-    /** A failure of receivers that have retry settings of their own. */
-    Failed attempt(Claimed claimed, Throwable cause, RetryTerms terms) {
-        String error = FailureText.withRootCause(cause);
-        if (terms.isOnlyAWait()) {
-            return new Failed(claimed, false, Failed.RETRY_AFTER, error, Optional.of(terms.notBefore()), true);
-        }
+    /** The back-off after a failed send; empty if that was the last attempt. */
+    private Optional<Duration> retryAfter(Claimed claimed) {
         int attempts = claimed.attempts() + 1;
-        boolean last = terms.permanent() || terms.attempts().stream().anyMatch(each -> attempts >= each.maxAttempts());
-        long nanos = terms.attempts().stream()
-                .mapToLong(each -> backoff.with(each).after(attempts))
-                .reduce(terms.notBefore().toNanos(), Math::max);
-        Optional<Duration> retryAfter = last ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
-        return new Failed(claimed, true, kind(cause), error, retryAfter, holds(claimed.event()));
+        return attempts >= config.retry().maxAttempts()
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(backoff.after(attempts)));
+    }
+
+    /** Stores what local consumers have decided. If a classifier blames the event for an outage, the relay's attempts apply. */
+    Failed decided(Claimed claimed, ConsumerNack nack, boolean hopeless) {
+        String error = nack.getMessage() + ": " + FailureText.withRootCause(nack.getCause());
+        if (nack.kind() == ConsumerNack.Kind.WAIT) {
+            return new Failed(claimed, false, Failed.RETRY_AFTER, error, nack.retryAfter(), true);
+        }
+        Optional<Duration> retryAfter =
+                nack.kind() == ConsumerNack.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();
+        return new Failed(
+                claimed,
+                true,
+                kind(nack.getCause()),
+                error,
+                hopeless ? Optional.empty() : retryAfter,
+                holds(claimed.event()));
     }
 
     /** An event that has failed so often through no fault of its own, but in the way of others. */

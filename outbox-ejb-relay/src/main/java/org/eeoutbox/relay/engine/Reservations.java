@@ -36,9 +36,6 @@ final class Reservations {
     void claimEnds(Batch batch) {
         if (batch.direct != null) {
             batch.direct.claimEnds();
-            batch.direct = null;
-        } else if (destination.tracksSends()) {
-            batch.sendsInFlight().forEach(send -> destination.claimEnds(send.event));
         }
     }
 

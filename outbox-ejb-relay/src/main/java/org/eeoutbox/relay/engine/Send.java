@@ -10,7 +10,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.OutboxStore.Claimed;
-import org.eeoutbox.spi.OutboxStore.Failed;
 
 /**
  * One attempt to publish an event. Only its worker changes the state. The ack or nack arrives on any thread, which just
@@ -48,8 +47,7 @@ final class Send implements BiConsumer<Void, Throwable> {
 
     private volatile int answered;
     private Throwable failure;
-    private String failedIn;
-    private RetryTerms terms;
+    private ConsumerNack nack;
     private long answeredAt;
 
     Send(Claimed claimed, Batch batch, Mailbox mailbox, LongSupplier clock) {
@@ -86,10 +84,9 @@ final class Send implements BiConsumer<Void, Throwable> {
     public void accept(Void nothing, Throwable cause) {
         if (ANSWERED.compareAndSet(this, 0, 1)) {
             failure = cause instanceof CompletionException && cause.getCause() != null ? cause.getCause() : cause;
-            if (failure instanceof AttributedFailure nack) {
-                terms = nack.terms();
-                failedIn = failure.getMessage();
-                failure = failure.getCause();
+            if (failure instanceof ConsumerNack decided) {
+                nack = decided;
+                failure = decided.getCause();
             }
             answeredAt = clock.getAsLong();
             mailbox.put(this);
@@ -101,22 +98,9 @@ final class Send implements BiConsumer<Void, Throwable> {
         return failure;
     }
 
-    /** How the receivers want the event retried; {@code null} if the nack does not say. */
-    RetryTerms terms() {
-        return terms;
-    }
-
-    /** Names the receiver in the error, if the nack has. */
-    Failed attributed(Failed failed) {
-        return failedIn == null
-                ? failed
-                : new Failed(
-                        failed.claimed(),
-                        failed.counts(),
-                        failed.kind(),
-                        failedIn + ": " + failed.error(),
-                        failed.retryAfter(),
-                        failed.hold());
+    /** What local consumers have decided about their failure; {@code null} for a broker's nack. */
+    ConsumerNack nack() {
+        return nack;
     }
 
     long nanosToAnswer() {

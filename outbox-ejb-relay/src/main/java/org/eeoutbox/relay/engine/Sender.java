@@ -299,28 +299,27 @@ final class Sender {
         if (send.pipeline != null) {
             send.pipeline.stop().forEach(this::abort);
         }
-        if (cause instanceof SendAbortedException) {
+        ConsumerNack nack = nackOf(send);
+        if (nack == null && cause instanceof SendAbortedException) {
             abort(send);
             return;
         }
         Failures failures = relay.failures();
-        RetryTerms terms = termsOf(send);
-        if (terms != null && terms.isOnlyAWait()) {
+        if (nack != null && nack.kind() == ConsumerNack.Kind.WAIT) {
             // Nothing is wrong with the event or with the channel, so there is nothing to classify.
             relay.listeners().aborted(send.event);
-            send.batch.fail(send, send.attributed(failures.attempt(send.claimed, cause, terms)));
+            send.batch.fail(send, failures.decided(send.claimed, nack, false));
             return;
         }
         relay.listeners().failed(send.event, cause);
-        Trouble trouble = failures.sort(send.event, cause);
+        Trouble trouble = nack == null ? failures.sort(send.event, cause) : failures.sort(send.event, nack);
         switch (trouble) {
             case EVENT, PERMANENT ->
                 send.batch.fail(
                         send,
-                        send.attributed(
-                                terms != null && trouble == Trouble.EVENT
-                                        ? failures.attempt(send.claimed, cause, terms)
-                                        : failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT)));
+                        nack == null
+                                ? failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT)
+                                : failures.decided(send.claimed, nack, trouble == Trouble.PERMANENT));
             case DESTINATION ->
                 send.batch.fail(
                         send,
@@ -330,16 +329,14 @@ final class Sender {
     }
 
     /**
-     * PostgreSQL and H2 count a delay from the start of the claim's transaction. A wait that a receiver has asked for must not
-     * end early, so it is extended by the claim's age.
+     * PostgreSQL and H2 count a delay from the start of the claim's transaction. A consumer's delay must not end early, so it is
+     * extended by the claim's age.
      */
-    private RetryTerms termsOf(Send send) {
-        RetryTerms terms = send.terms();
-        if (terms == null || terms.notBefore().isZero() || send.batch.phase() != Batch.Phase.CLAIMED) {
-            return terms;
-        }
-        Duration wait = terms.notBefore().plusNanos(clock.getAsLong() - send.batch.openedAt);
-        return new RetryTerms(terms.attempts(), terms.permanent(), wait);
+    private ConsumerNack nackOf(Send send) {
+        ConsumerNack nack = send.nack();
+        return nack == null || send.batch.phase() != Batch.Phase.CLAIMED
+                ? nack
+                : nack.delayedBy(Duration.ofNanos(clock.getAsLong() - send.batch.openedAt));
     }
 
     /** The channel's fault, or not known whose. If the channel takes others, this event must not stand in their way. */

@@ -14,6 +14,7 @@ import jakarta.inject.Inject;
 import jakarta.json.bind.JsonbBuilder;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -40,6 +42,7 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.consumer.Dispatcher;
@@ -221,7 +224,12 @@ class TypedConsumersTest {
         }
 
         @Override
-        public boolean share(java.util.function.Consumer<SharedTransaction> batch) {
+        public DatabaseError classify(SQLException error) {
+            return DatabaseError.OTHER;
+        }
+
+        @Override
+        public boolean share(Predicate<SharedTransaction> batch) {
             throw new UnsupportedOperationException();
         }
     }

@@ -7,15 +7,15 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.Call;
 
 /** Calls of the consumer {@code billing} on the channel {@code orders}. */
-final class TestCalls {
+public final class TestCalls {
 
     private TestCalls() {}
 
-    static Call of(String eventId) {
+    public static Call of(String eventId) {
         return of("shop.Billing.on", eventId, new byte[0]);
     }
 
-    static Call of(String method, String eventId, byte[] payload) {
+    public static Call of(String method, String eventId, byte[] payload) {
         Envelope event = new Envelope(EventMetadata.of(Map.of("id", eventId), Map.of()), payload);
         return new Call(
                 "orders",

@@ -7,16 +7,16 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Collects the outbox's log until it is closed. */
-final class TestLog extends Handler implements AutoCloseable {
+public final class TestLog extends Handler implements AutoCloseable {
 
     private final Logger logger = Logger.getLogger("org.eeoutbox");
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
-    TestLog() {
+    public TestLog() {
         logger.addHandler(this);
     }
 
-    List<String> lines(String id) {
+    public List<String> lines(String id) {
         return lines.stream().filter(line -> line.startsWith(id)).toList();
     }
 

@@ -15,6 +15,7 @@ import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
@@ -115,7 +116,7 @@ public class Cancellations implements OutboxSchedule {
             throw new OutboxStoreException(
                     "The transaction is rolled back: the event " + type + " could not be cancelled"
                             + SqlErrors.cause(e).map(SqlErrors::describe).orElse(". See the cause.")
-                            + (SqlErrors.isConflict(e) ? " Retry the whole transaction." : ""),
+                            + (DatabaseErrors.advisesRetry(e) ? " Retry the whole transaction." : ""),
                     e);
         }
     }

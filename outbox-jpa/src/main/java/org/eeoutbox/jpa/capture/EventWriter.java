@@ -18,9 +18,9 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
@@ -91,7 +91,7 @@ final class EventWriter {
         try {
             writing.run();
         } catch (PersistenceException e) {
-            if (SqlErrors.isConflict(e)) {
+            if (DatabaseErrors.advisesRetry(e)) {
                 throw new OutboxCaptureException(
                         "The transaction is rolled back: its outbox events could not be written because of a"
                                 + " deadlock or other lock conflict. Retry the whole transaction.",

@@ -103,11 +103,6 @@ public final class JdbcParking implements Parking {
     }
 
     @Override
-    public boolean isUntried(UUID id) {
-        return read(sql -> sql.exists("SELECT 1 FROM outbox_event WHERE id = ?", id));
-    }
-
-    @Override
     public boolean isUnchanged(OutboxEvent row) {
         return read(sql -> new ClaimedRow(sql, schema.dialect(), row).isUnchanged());
     }

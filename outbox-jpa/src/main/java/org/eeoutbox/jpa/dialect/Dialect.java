@@ -5,8 +5,10 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.schema.SchemaDialect;
 
 /**
@@ -29,6 +31,11 @@ public interface Dialect extends SchemaDialect, CaptureDialect, RelayDialect, In
     @Override
     default String name() {
         return minimum().product().toLowerCase(Locale.ROOT);
+    }
+
+    /** Classifies an error if it is one of this database's that JDBC and the standard SQLStates do not cover; see {@link DatabaseErrors}. */
+    default Optional<DatabaseError> classify(SQLException error) {
+        return Optional.empty();
     }
 
     /** All registered dialects. Uses this jar's class loader, since a thread's may belong to another module. */

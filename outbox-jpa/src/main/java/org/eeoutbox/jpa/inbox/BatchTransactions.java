@@ -11,7 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.SharedTransaction;
@@ -70,18 +71,18 @@ public class BatchTransactions {
     }
 
     /** See {@link org.eeoutbox.internal.consumer.ConsumerSupport#share}. */
-    boolean run(Consumer<SharedTransaction> batch) {
+    boolean run(Predicate<SharedTransaction> batch) {
         Shared shared = new Shared(host.registry(), host.entityManager());
         try {
             ownTransaction.call(() -> shared.run(batch));
         } catch (Exception e) {
-            if (!shared.refused) {
+            if (!shared.declined) {
                 throw e;
             }
         } finally {
             PayaraEnlistment.reset();
         }
-        if (!shared.committed && !shared.refused) {
+        if (!shared.committed && !shared.declined) {
             throw cannotCommit();
         }
         if (shared.committed) {
@@ -102,7 +103,7 @@ public class BatchTransactions {
         private final List<Runnable> afterCommit = new ArrayList<>();
         private BatchContext context = Optional::empty;
         private Optional<String> difference = Optional.empty();
-        private boolean refused;
+        private boolean declined;
         private volatile boolean committing;
         private volatile boolean committed;
 
@@ -112,13 +113,13 @@ public class BatchTransactions {
         }
 
         /** Marks the transaction itself, since Payara would commit after an {@code Error}. */
-        boolean run(Consumer<SharedTransaction> batch) {
+        boolean run(Predicate<SharedTransaction> batch) {
             try {
                 registry.putResource(SharedTransaction.class, this);
                 registry.registerInterposedSynchronization(this);
                 CURRENT.set(this);
-                batch.accept(this);
-                if (!refused) {
+                declined = !batch.test(this);
+                if (!declined) {
                     // Servers complete synchronizations in either order, and one of ours must precede the
                     // application's.
                     registry.registerInterposedSynchronization(new TransactionalInbox.Commit(() -> committed = true));
@@ -162,7 +163,7 @@ public class BatchTransactions {
                     .ifPresent(unit ->
                             noteDifference("its calls would share the persistence context of the unit '" + unit + "'"));
             if (difference.isPresent()) {
-                return refuse();
+                return false;
             }
             OrderPolicy policy = settings.order(consumer);
             Recipient current = Recipient.current(stores, consumer);
@@ -177,20 +178,20 @@ public class BatchTransactions {
                             entry.taken(),
                             recipient.tenant()));
                 } else if (entry.taken()) {
-                    return refuse();
+                    return false;
                 }
             }
             List<Arrival> arrivals = InboxKeys.receiveAll(table(current.schema(), consumer, patience), members)
                     .orElse(null);
             if (arrivals == null) {
-                return refuse();
+                return false;
             }
             for (int i = 0; i < members.size(); i++) {
                 Member member = members.get(i);
                 Arrival arrival = arrivals.get(i);
                 if (member.taken() || arrival == Arrival.GAP) {
                     if (policy.rejects(arrival)) {
-                        return refuse();
+                        return false;
                     }
                     afterCommit(() -> count(consumer, member, arrival));
                 }
@@ -198,17 +199,12 @@ public class BatchTransactions {
             connection.find(em);
             context = BatchContext.begin(em);
             context.difference().ifPresent(this::noteDifference);
-            return difference.isEmpty() || refuse();
+            return difference.isEmpty();
         }
 
         private InboxTable table(Schema schema, String consumer, Duration patience) {
             int seconds = schema.dialect().hasStatementTimeouts() ? (int) Math.max(1, patience.toSeconds()) : 0;
             return new InboxTable(TransactionSql.early(em, seconds), schema, consumer);
-        }
-
-        private boolean refuse() {
-            refused = true;
-            return false;
         }
 
         private void count(String consumer, Member member, Arrival arrival) {
@@ -236,19 +232,12 @@ public class BatchTransactions {
         public void endCall() {
             flush();
             context.difference().or(() -> extension.usedBean(beans)).ifPresent(this::noteDifference);
-            if (difference.isPresent()) {
-                throw new OutboxTransactionRequiredException(
-                        "The batch is rolled back, since " + difference.get() + ".");
-            }
             em.clear();
         }
 
         @Override
-        public void outside(Runnable work) {
-            ownTransaction.apart(() -> {
-                work.run();
-                return true;
-            });
+        public boolean outside(BooleanSupplier work) {
+            return ownTransaction.apart(work::getAsBoolean);
         }
 
         @Override

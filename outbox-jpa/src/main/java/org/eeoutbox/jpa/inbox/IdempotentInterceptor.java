@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
+import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
@@ -129,7 +130,9 @@ public class IdempotentInterceptor {
     private void inBatch(InvocationContext call, CurrentDelivery delivery, SharedTransaction batch) throws Exception {
         CallOutcome outcome = delivery.outcome();
         if (!batch.isCurrent()) {
-            outcome.fail(new SharedTransaction.Suspended());
+            batch.noteDifference("its method does not join the caller's transaction");
+            outcome.fail(
+                    new OutboxTransactionRequiredException("The consumer has suspended the transaction of its batch."));
         } else if (outcome.enterMethod()) {
             try {
                 outcome.requireCommittable(call.proceed());

@@ -5,18 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -111,8 +114,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public boolean share(Consumer<SharedTransaction> batch) {
+    public boolean share(Predicate<SharedTransaction> batch) {
         return batches.run(batch);
+    }
+
+    @Override
+    public DatabaseError classify(SQLException error) {
+        return DatabaseErrors.classify(error);
     }
 
     @Override

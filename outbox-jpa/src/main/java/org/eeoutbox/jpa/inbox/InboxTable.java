@@ -15,10 +15,10 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.CallerSql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
 
 /**
@@ -117,7 +117,7 @@ final class InboxTable {
         try {
             return statement.get();
         } catch (PersistenceException e) {
-            if (SqlErrors.isConflict(e)) {
+            if (DatabaseErrors.advisesRetry(e)) {
                 throw new OutboxStoreException(
                         "A deadlock or other lock conflict rolled back the transaction of the consumer '" + consumer
                                 + "'; the event has had no effect. Retry the delivery.",

@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.jdbc;
 
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.Set;
 import org.eeoutbox.internal.log.Causes;
 
 /** Interprets database errors by their SQLState. */
@@ -34,13 +33,5 @@ public final class SqlErrors {
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
                 .findFirst();
-    }
-
-    /** Whether the transaction lost a deadlock or another lock conflict, and can be rolled back and run again. */
-    public static boolean isConflict(Throwable failure) {
-        return cause(failure)
-                .map(SQLException::getSQLState)
-                .filter(Set.of("40001", "40P01")::contains)
-                .isPresent();
     }
 }

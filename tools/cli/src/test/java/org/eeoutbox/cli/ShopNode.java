@@ -1,5 +1,7 @@
 package org.eeoutbox.cli;
 
+import org.eeoutbox.relay.engine.ConsumerNack;
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -24,12 +26,10 @@ import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.relay.engine.AttributedFailure;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
-import org.eeoutbox.relay.engine.RetryTerms;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
@@ -118,10 +118,11 @@ final class ShopNode {
             return CompletableFuture.failedFuture(new IOException("Connection refused"));
         }
         if (!requestedWait.isZero()) {
-            return CompletableFuture.failedFuture(new AttributedFailure(
+            return CompletableFuture.failedFuture(new ConsumerNack(
                     "Mailer.send",
                     new RetryAfterException("Too many requests", requestedWait),
-                    new RetryTerms(List.of(), false, requestedWait)));
+                    ConsumerNack.Kind.WAIT,
+ Optional.of(requestedWait)));
         }
         if (event.message().payload().orElseThrow().length > maxBytes) {
             return CompletableFuture.failedFuture(new IllegalArgumentException("Record too large"));

@@ -19,6 +19,7 @@ class RecipePagesTest {
             recipes.md                 | PaymentWebhook PaymentReceived Receipts DeadLetters InvalidRecords FileArchive
             recipes/recurring-event.md | ReportDue DailyReport
             recipes/idempotency-key.md | Refunds IdempotentRequests StoredResponse
+            recipes/last-attempt.md    | OrderConfirmed Reservations OrderStates
             recipes/webhook.md         | OrderShipped ShipmentWebhook
             """)
     void aPageShowsItsClassesWithTheirImports(String page, String classes) throws IOException {

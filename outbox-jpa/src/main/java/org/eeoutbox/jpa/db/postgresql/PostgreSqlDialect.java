@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.InboxDialect;
@@ -58,6 +59,11 @@ public final class PostgreSqlDialect implements Dialect {
                             + " WHERE EXISTS (SELECT 1 FROM complete)")
                     + ", " + SequenceKey.COLUMNS + ") SELECT " + SequenceKey.COLUMNS
                     + ", sequence_before FROM complete LEFT JOIN advanced ON true";
+
+    @Override
+    public Optional<DatabaseError> classify(SQLException error) {
+        return PostgreSqlErrors.classify(error);
+    }
 
     @Override
     public Release minimum() {

@@ -18,6 +18,7 @@ import java.util.TimeZone;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
@@ -46,6 +47,11 @@ public abstract class InnoDbDialect implements Dialect {
 
     /** The session variables, in seconds, that end an idle transaction. */
     protected abstract List<String> idleTimeouts();
+
+    @Override
+    public Optional<DatabaseError> classify(SQLException error) {
+        return InnoDbErrors.classify(error);
+    }
 
     @Override
     public String text(Names names, String sql) {

@@ -22,6 +22,7 @@ import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /** Delivers to the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */
 final class Consumers {
@@ -73,14 +74,15 @@ final class Consumers {
     }
 
     /** Takes a local event or a parked copy. Returns the nack, after which the retry is up to the relay. */
-    Optional<Throwable> fromRelay(OutboxEvent event, String source) {
+    Optional<Throwable> fromRelay(Claimed row, String source) {
+        OutboxEvent event = row.event();
         AtomicReference<Throwable> forRelay = new AtomicReference<>();
         Optional<Throwable> failure = attempt(
                 event.channel(),
                 event.message().type(),
-                () -> delivery.claimed(event, source).map(nack -> {
-                    forRelay.set(nack.forRelay());
-                    return nack.cause();
+                () -> delivery.claimed(row, source).map(nack -> {
+                    forRelay.set(nack);
+                    return nack.getCause();
                 }));
         if (failure.isEmpty() && channels().contains(event.channel())) {
             Envelope sent = Envelope.of(event, source);

@@ -16,6 +16,7 @@ import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.ShardId;
 
@@ -72,7 +73,7 @@ final class ManualRelay {
 
     private void drain(Set<String> available, RelaySettings settings, int limit) {
         for (Optional<String> next = next(available); next.isPresent(); next = next(available)) {
-            if (!new RelayRun(store, next.get(), classifier, event -> send(event, settings.source(), limit))
+            if (!new RelayRun(store, next.get(), classifier, row -> send(row, settings.source(), limit))
                     .drain(settings.relay())) {
                 available.remove(next.get());
             }
@@ -85,7 +86,8 @@ final class ManualRelay {
                 : store.pending(available).stream().map(ShardId::channel).min(Comparator.naturalOrder());
     }
 
-    private Optional<Throwable> send(OutboxEvent event, String source, int limit) {
+    private Optional<Throwable> send(Claimed row, String source, int limit) {
+        OutboxEvent event = row.event();
         if (published.size() >= limit) {
             throw new IllegalStateException("Consumers have fired more than " + MAX_FOLLOW_UPS
                     + " events in one relay() call, the last of type '"
@@ -97,7 +99,7 @@ final class ManualRelay {
         if (failed.contains(channel)) {
             nack = Optional.of(new IOException("The test has called failChannel for '" + channel + "'."));
         } else if (copy || channels.isLocal(channel)) {
-            nack = consumers.fromRelay(event, source);
+            nack = consumers.fromRelay(row, source);
         } else if (consumers.channels().contains(channel)) {
             consumers.fromBroker(channel, Envelope.of(event, source));
         }

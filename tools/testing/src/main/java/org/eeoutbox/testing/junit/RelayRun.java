@@ -1,16 +1,24 @@
 package org.eeoutbox.testing.junit;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.relay.engine.AttributedFailure;
+import org.eeoutbox.relay.engine.ConsumerNack;
+import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
@@ -19,6 +27,7 @@ import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +41,7 @@ final class RelayRun implements RelayListener {
     private final OutboxStore store;
     private final Set<String> channel;
     private final FailureClassifier classifier;
-    private final Function<OutboxEvent, Optional<Throwable>> destination;
+    private final Function<Claimed, Optional<Throwable>> destination;
     private final Semaphore progress = new Semaphore(0);
     private volatile @Nullable Throwable outage;
     private volatile @Nullable Throwable defect;
@@ -42,7 +51,7 @@ final class RelayRun implements RelayListener {
             OutboxStore store,
             String channel,
             FailureClassifier classifier,
-            Function<OutboxEvent, Optional<Throwable>> destination) {
+            Function<Claimed, Optional<Throwable>> destination) {
         this.store = store;
         this.channel = Set.of(channel);
         this.classifier = classifier;
@@ -69,7 +78,7 @@ final class RelayRun implements RelayListener {
                 configured.policies());
         Relay relay = new Relay(
                 store,
-                this::publish,
+                new ByClaim(),
                 channel,
                 config,
                 new RelayRuntime(RelayRun::daemon, System::nanoTime, () -> 0, classifier, List.of(this)));
@@ -95,16 +104,42 @@ final class RelayRun implements RelayListener {
         return outage == null;
     }
 
-    private CompletionStage<Void> publish(OutboxEvent event) {
+    /** Takes each event with its claim, which knows how many attempts it has used. */
+    private final class ByClaim implements Publisher, Destination {
+        @Override
+        public CompletionStage<Void> publish(OutboxEvent event) {
+            throw new IllegalStateException("The event was sent outside its claim.");
+        }
+
+        @Override
+        public Destination destination(String name) {
+            return this;
+        }
+
+        @Override
+        public Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
+            Map<UUID, Claimed> rows = new HashMap<>();
+            chains.get()
+                    .forEach(chain -> chain.forEach(row -> rows.put(row.event().id(), row)));
+            return Optional.of(new Sends() {
+                @Override
+                public CompletionStage<Void> send(OutboxEvent event) {
+                    return deliver(requireNonNull(rows.get(event.id())));
+                }
+
+                @Override
+                public void claimEnds() {}
+            });
+        }
+    }
+
+    private CompletionStage<Void> deliver(Claimed row) {
         try {
-            Optional<Throwable> nack = Optional.ofNullable(outage).or(() -> destination.apply(event));
+            Optional<Throwable> nack = Optional.ofNullable(outage).or(() -> destination.apply(row));
             if (nack.isEmpty()) {
                 return CompletableFuture.completedStage(null);
             }
-            Throwable cause = nack.filter(AttributedFailure.class::isInstance)
-                    .map(Throwable::getCause)
-                    .orElse(nack.get());
-            Trouble trouble = classifier.classify(event, RedactedException.original(cause));
+            Trouble trouble = classify(row.event(), nack.get());
             if (trouble != Trouble.EVENT && trouble != Trouble.PERMANENT) {
                 outage = nack.get();
                 progress.release();
@@ -114,6 +149,14 @@ final class RelayRun implements RelayListener {
             defect = e;
             return CompletableFuture.failedStage(e);
         }
+    }
+
+    /** As the engine does. */
+    private Trouble classify(OutboxEvent event, Throwable failure) {
+        if (!(failure instanceof ConsumerNack nack)) {
+            return classifier.classify(event, RedactedException.original(failure));
+        }
+        return nack.trouble(classifier.classify(event, RedactedException.original(requireNonNull(nack.getCause()))));
     }
 
     @Override

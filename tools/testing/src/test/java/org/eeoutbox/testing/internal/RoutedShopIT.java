@@ -199,6 +199,7 @@ class RoutedShopIT {
                     batch.receive(
                             "billing", List.of(new Entry(foreign("globex", "7", 1), true)), Duration.ofSeconds(9));
                     bean(Work.class).bill("batch");
+                    return true;
                 }));
         bean(Consumers.class).onEvent(foreign("globex", "7", 1));
         bean(Consumers.class).onEvent(foreign("initech", "7", 1));

@@ -24,10 +24,9 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
-import org.eeoutbox.relay.delivery.LocalChannel;
 import org.eeoutbox.relay.delivery.ManualDelivery;
+import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.Upcaster;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
@@ -143,8 +142,9 @@ class ConsumerMistakesIT {
                             assertThat(Throwables.getStackTrace(failure))
                                     .contains(kept)
                                     .doesNotContain("s3cret");
-                            assertThat(new LocalChannel().classify(failure))
-                                    .contains(kept.contains("08006") ? Trouble.CHANNEL : Trouble.EVENT);
+                            assertThat(RedactedException.original(failure) instanceof OutboxStoreException)
+                                    .as("whether it can still be classified as an outage")
+                                    .isEqualTo(kept.contains("08006"));
                         }));
         assertThat(String.join("", log)).contains("OUTBOX-323").doesNotContain("s3cret");
 

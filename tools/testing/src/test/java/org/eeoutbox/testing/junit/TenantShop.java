@@ -7,8 +7,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Event;
-import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
@@ -19,6 +17,8 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -145,8 +145,6 @@ public final class TenantShop {
 
     @Outboxed(aggregate = "order", type = "placed", channel = "orders")
     public record Placed(@AggregateId String id, String name) {}
-
-    record Booked(String tenant) {}
 
     @RequestScoped
     public static class Login {
@@ -320,9 +318,6 @@ public final class TenantShop {
         Visit visit;
 
         @Inject
-        Event<Booked> booked;
-
-        @Inject
         Event<Placed> placed;
 
         @Transactional
@@ -343,13 +338,22 @@ public final class TenantShop {
                     .setParameter(1, effect)
                     .setParameter(2, Ledger.registry().getResource(Books.class))
                     .executeUpdate();
-            booked.fire(new Booked(login.tenant()));
+            requireAtCommit(login.tenant());
         }
 
-        void committing(@Observes(during = TransactionPhase.BEFORE_COMPLETION) Booked event) throws NamingException {
-            if (!event.tenant().equals(login.tenant())) {
-                Ledger.registry().setRollbackOnly();
-            }
+        private void requireAtCommit(String tenant) throws NamingException {
+            TransactionSynchronizationRegistry registry = Ledger.registry();
+            registry.registerInterposedSynchronization(new Synchronization() {
+                @Override
+                public void beforeCompletion() {
+                    if (!tenant.equals(login.tenant())) {
+                        registry.setRollbackOnly();
+                    }
+                }
+
+                @Override
+                public void afterCompletion(int status) {}
+            });
         }
     }
 

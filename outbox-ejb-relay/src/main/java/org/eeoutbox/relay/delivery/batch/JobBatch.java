@@ -1,0 +1,106 @@
+package org.eeoutbox.relay.delivery.batch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.relay.delivery.schedule.Batcher;
+import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the jobs that the scheduler has gathered, and finishes those whose event has reached all its consumers. */
+final class JobBatch implements Batcher.Batch {
+
+    private record Joined(Job.Task task, Joinable.Share share) {}
+
+    private final BatchDelivery delivery;
+    private final List<List<Batcher.Part>> lanes;
+
+    /** The transaction of the consumer whose turn it is. */
+    private final AtomicReference<@Nullable SharedTransaction> transaction = new AtomicReference<>();
+
+    /** How many jobs of each lane are finished; empty if none is. */
+    private volatile List<Integer> finished = List.of();
+
+    JobBatch(BatchDelivery delivery, List<List<Batcher.Part>> lanes) {
+        this.delivery = delivery;
+        this.lanes = lanes;
+    }
+
+    @Override
+    public Job.Next run(Watch watch) {
+        List<Runnable> leaves = new ArrayList<>();
+        try {
+            List<List<Joined>> joined =
+                    lanes.stream().map(lane -> join(lane, leaves)).toList();
+            if (!delivery.deliver(joined.stream().map(JobBatch::members).toList(), watch, transaction::set)) {
+                return Job.Next.finish(() -> {});
+            }
+            List<Runnable> actions = new ArrayList<>();
+            finished = joined.stream().map(lane -> finish(lane, watch, actions)).toList();
+            actions.addAll(leaves);
+            leaves.clear();
+            return Job.Next.finish(() -> actions.forEach(Runnable::run));
+        } finally {
+            leaves.forEach(Runnable::run);
+        }
+    }
+
+    private static List<Joined> join(List<Batcher.Part> lane, List<Runnable> leaves) {
+        List<Joined> joined = new ArrayList<>();
+        for (Batcher.Part part : lane) {
+            Joinable.Share share = ((Joinable) part.task()).join(part.events()).orElse(null);
+            if (share == null) {
+                break;
+            }
+            leaves.add(share.leave());
+            joined.add(new Joined(part.task(), share));
+        }
+        return joined;
+    }
+
+    private static List<Member> members(List<Joined> lane) {
+        return lane.stream()
+                .map(Joined::share)
+                .flatMap(share -> share.events().stream().map(event -> new Member(event, share.revoked())))
+                .toList();
+    }
+
+    /** A job with no consumer left makes no call when it runs, and only says how it is acked. */
+    private static int finish(List<Joined> lane, Watch watch, List<Runnable> actions) {
+        int count = 0;
+        for (Joined each : lane) {
+            Runnable action = each.share().events().get(0).isDone()
+                    ? each.task().run(watch).finish()
+                    : null;
+            if (action == null) {
+                break;
+            }
+            actions.add(action);
+            count++;
+        }
+        return count;
+    }
+
+    @Override
+    public int finishedIn(int lane) {
+        return finished.isEmpty() ? 0 : finished.get(lane);
+    }
+
+    @Override
+    public Phase phase() {
+        SharedTransaction current = transaction.get();
+        if (current == null || !current.isCommitting()) {
+            return Phase.CALLING;
+        }
+        return current.isCommitted() ? Phase.COMMITTED : Phase.COMMITTING;
+    }
+
+    @Override
+    public BooleanSupplier abort() {
+        SharedTransaction current = transaction.get();
+        return () -> current != null && current.abort();
+    }
+}

@@ -1,0 +1,190 @@
+package org.eeoutbox.relay.delivery.broker;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connector's unacked messages. Releases each partition's acks and nacks in the order of arrival, so that an offset never
+ * passes an unfinished event, whatever the connector's commit strategy. Thread-safe.
+ */
+final class AckWindow {
+
+    /** Sends an ack or a nack, and must not throw. */
+    @FunctionalInterface
+    interface Response {
+        /** Later responses wait until the result has completed normally. */
+        CompletableFuture<?> send();
+    }
+
+    /** One message. */
+    static final class Slot {
+
+        private final Partition partition;
+        private final Object lane;
+        private final long number;
+        private final long bytes;
+        private @Nullable Response response;
+        private boolean failing;
+
+        private Slot(Partition partition, Object lane, long number, long bytes) {
+            this.lane = lane;
+            this.partition = partition;
+            this.number = number;
+            this.bytes = bytes;
+        }
+    }
+
+    /** Exists while it has slots. */
+    private static final class Partition {
+
+        private final Object key;
+        private final Queue<Slot> slots = new ArrayDeque<>();
+        private long lastStarted = -1;
+        private long firstDropped = Long.MAX_VALUE;
+        private boolean releasing;
+
+        Partition(Object key) {
+            this.key = key;
+        }
+
+        /** Whether waiting can get further started events acked. */
+        boolean isDraining() {
+            Slot first = slots.element();
+            return first.number <= lastStarted && !first.failing;
+        }
+    }
+
+    private static final long MAX_BYTES = 16L << 20;
+
+    private final Map<Object, Partition> partitions = new HashMap<>();
+    private final int maxMessages;
+    private final Runnable onLateRoom;
+    private long arrivals;
+    private int messages;
+    private long bytes;
+    private boolean stopping;
+
+    /** The listener is run when room has been made outside {@link #finish}. */
+    AckWindow(int maxMessages, Runnable onLateRoom) {
+        this.onLateRoom = onLateRoom;
+        this.maxMessages = maxMessages;
+    }
+
+    synchronized boolean hasRoom() {
+        return messages < maxMessages && bytes < MAX_BYTES;
+    }
+
+    /** Adds a message that is in no order with any other. */
+    Slot add(Object partition, long payloadBytes) {
+        return add(partition, new Object(), payloadBytes);
+    }
+
+    synchronized Slot add(Object partition, Object lane, long payloadBytes) {
+        Slot slot = new Slot(partitions.computeIfAbsent(partition, Partition::new), lane, arrivals++, payloadBytes);
+        slot.partition.slots.add(slot);
+        messages++;
+        bytes += payloadBytes;
+        return slot;
+    }
+
+    /** Returns whether the message may be delivered. During a stop it may only if a started one would otherwise come again. */
+    synchronized boolean start(Slot slot) {
+        if (stopping && slot.number > slot.partition.lastStarted) {
+            return false;
+        }
+        slot.partition.lastStarted = Math.max(slot.partition.lastStarted, slot.number);
+        slot.failing = false;
+        return true;
+    }
+
+    /** The message waits for a retry, which a stop does not wait for. */
+    synchronized void failed(Slot slot) {
+        slot.failing = true;
+        notifyAll();
+    }
+
+    /** Frees a message without a response. The connector delivers it again, here or elsewhere. */
+    void drop(Slot slot) {
+        synchronized (this) {
+            slot.partition.firstDropped = Math.min(slot.partition.firstDropped, slot.number);
+        }
+        finish(slot, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /** If so, its response must send nothing, or the offset could pass the dropped one. */
+    synchronized boolean followsDropped(Slot slot) {
+        return slot.number > slot.partition.firstDropped;
+    }
+
+    /** The response runs without the lock, on this thread or one that finishes an earlier message. */
+    void finish(Slot slot, Response response) {
+        Partition partition = slot.partition;
+        synchronized (this) {
+            slot.response = response;
+            if (partition.releasing) {
+                return;
+            }
+            partition.releasing = true;
+        }
+        release(partition, nextResponse(partition, false));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // Responses do not throw.
+    private void release(Partition partition, @Nullable Response first) {
+        for (Response next = first; next != null; next = nextResponse(partition, true)) {
+            CompletableFuture<?> sent = next.send();
+            if (!sent.isDone()) {
+                sent.thenRun(() -> release(partition, nextResponse(partition, true)))
+                        .thenRun(onLateRoom);
+                return;
+            }
+        }
+    }
+
+    /** A slot counts until its response has run, so that a window of one requests nothing before the ack. */
+    private synchronized @Nullable Response nextResponse(Partition partition, boolean firstIsDone) {
+        if (firstIsDone) {
+            bytes -= partition.slots.remove().bytes;
+            messages--;
+            notifyAll();
+        }
+        if (partition.slots.isEmpty()) {
+            partitions.remove(partition.key);
+        }
+        Response response = partition.slots.isEmpty() ? null : partition.slots.element().response;
+        partition.releasing = response != null;
+        return response;
+    }
+
+    /** From now on only the messages before started ones can start, and those of other partitions that they wait for. */
+    synchronized void stop() {
+        stopping = true;
+        List<Slot> newestFirst = partitions.values().stream()
+                .flatMap(partition -> partition.slots.stream())
+                .sorted(Comparator.comparingLong(slot -> -slot.number))
+                .toList();
+        Set<Object> waitingLanes = new HashSet<>();
+        for (Slot slot : newestFirst) {
+            if (slot.number <= slot.partition.lastStarted || waitingLanes.contains(slot.lane)) {
+                slot.partition.lastStarted = Math.max(slot.partition.lastStarted, slot.number);
+                waitingLanes.add(slot.lane);
+            }
+        }
+    }
+
+    /** Waits until each partition's started messages are acked, or blocked by a failing one; at most until a nano time. */
+    synchronized void awaitDrained(long deadline) throws InterruptedException {
+        while (deadline - System.nanoTime() > 0 && partitions.values().stream().anyMatch(Partition::isDraining)) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+    }
+}

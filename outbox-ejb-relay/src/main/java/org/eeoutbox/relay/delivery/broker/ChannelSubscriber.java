@@ -1,0 +1,260 @@
+package org.eeoutbox.relay.delivery.broker;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.route.Affinity;
+import org.eeoutbox.relay.delivery.route.Aggregates;
+import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
+import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.Scheduler;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+
+/**
+ * Feeds a scheduler from a connector. A failed event is retried in place, which keeps the order; and the connector sees no
+ * nack, which by default would stop SmallRye's Kafka channel. Thread-safe.
+ */
+public final class ChannelSubscriber implements Subscriber<Message<?>> {
+
+    private static final int MAX_UNACKED = 10_000;
+
+    /** How long after its end a connector is reported, and how often again. It may just have shut down before the outbox. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
+
+    /**
+     * The consumers of the channel.
+     *
+     * @param reader turns a connector's message into an event
+     * @param delivery is given what reads the event, which fails for an unreadable message
+     * @param reportFailure shows the consumers as failing in the metrics
+     */
+    public record Consumers(
+            Function<Object, Envelope> reader,
+            Function<Supplier<Envelope>, Delivery> delivery,
+            Runnable reportFailure) {}
+
+    private final ConsumerSettings settings;
+    private final Consumers consumers;
+    private final Scheduler.Source source;
+    private final AckWindow window;
+    private final Stalls stalls;
+    private final RetryLog log;
+    private final Function<Message<?>, @Nullable Assignment> assignments;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    /** Stands in for the partition of a connector that has none. */
+    private final Assignment unpartitioned = new Assignment();
+
+    /** The partitions whose revocation will be reported. */
+    private final Set<Assignment> watched = ConcurrentHashMap.newKeySet();
+
+    /** Whether a message has been requested and has not arrived. */
+    private final AtomicBoolean requested = new AtomicBoolean();
+
+    private final AtomicInteger requesters = new AtomicInteger();
+    private volatile @Nullable Subscription subscription;
+    private volatile boolean stopped;
+
+    /** A nack has stopped the connector, which delivers all unacked messages again after a restart. */
+    private volatile boolean halted;
+
+    /** Unless it reads ahead, the channel takes one event at a time, in the broker's order. */
+    public ChannelSubscriber(
+            ConsumerSettings settings,
+            Scheduler scheduler,
+            Consumers consumers,
+            Function<Message<?>, @Nullable Assignment> assignments) {
+        this.assignments = assignments;
+        this.settings = settings;
+        this.consumers = consumers;
+        this.stalls = new Stalls(settings, System::nanoTime);
+        this.log = new RetryLog(settings, limiter);
+        this.source = scheduler.newBatchSource();
+        this.window = new AckWindow(settings.readsAhead() ? MAX_UNACKED : 1, this::requestMore);
+        source.onCapacity(this::requestMore);
+    }
+
+    /** Subscribes once the scheduler has started. The connector ends the subscription itself, after its last commit. */
+    public void subscribeTo(org.reactivestreams.Publisher<? extends Message<?>> stream) {
+        source.submit(this, watch -> {
+            try {
+                stream.subscribe(this);
+            } catch (RuntimeException | Error e) {
+                ended(e);
+            }
+            return Job.Next.finish(() -> {});
+        });
+    }
+
+    public Stalls stalls() {
+        return stalls;
+    }
+
+    /** Requests nothing more, starts only the events that lie before started ones, and no longer reports failures. */
+    public void stop() {
+        stopped = true;
+        window.stop();
+    }
+
+    /** After {@link #stop}, waits for the acks of the started events, at most until a {@link System#nanoTime()}. */
+    public void awaitDrained(long deadline) {
+        try {
+            window.awaitDrained(deadline);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void onSubscribe(Subscription subscription) {
+        this.subscription = subscription;
+        requestMore();
+    }
+
+    /**
+     * Keeps a second event or batch ready for each thread. Reactive Streams allows only one caller at a time and no
+     * recursion, so a caller that finds another one at work leaves its request to that one.
+     */
+    private void requestMore() {
+        for (int pending = requesters.getAndIncrement() == 0 ? 1 : 0;
+                pending > 0;
+                pending = requesters.addAndGet(-pending)) {
+            Subscription current = subscription;
+            if (current != null
+                    && !stopped
+                    && !halted
+                    && window.hasRoom()
+                    && source.capacity() > -settings.eventsAtOnce()
+                    && !requested.getAndSet(true)) {
+                try {
+                    current.request(1);
+                } catch (RuntimeException e) {
+                    ended(e);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void onNext(Message<?> message) {
+        try {
+            Envelope event = read(message);
+            Delivery delivery = consumers
+                    .delivery()
+                    .apply(event == null ? () -> consumers.reader().apply(message) : () -> event);
+            MessageTask task = new MessageTask(this, message, assignmentOf(message), event, delivery);
+            source.submit(task.lane(), task);
+        } finally {
+            requested.set(false);
+        }
+        requestMore();
+    }
+
+    /** A revocation ends the pauses between retries, so that those messages are dropped and free their lanes. */
+    private Assignment assignmentOf(Message<?> message) {
+        Assignment assignment = requireNonNullElse(
+                message instanceof Assignment.Member member ? member.assignment() : assignments.apply(message),
+                unpartitioned);
+        if (watched.add(assignment)) {
+            assignment.onRevoked(() -> {
+                watched.remove(assignment);
+                source.retryNow(task -> task instanceof MessageTask own && own.belongsTo(assignment));
+            });
+        }
+        return assignment;
+    }
+
+    /** Null if the message cannot be read. Each run of its delivery then tries again, and fails with the cause. */
+    private @Nullable Envelope read(Message<?> message) {
+        try {
+            return consumers.reader().apply(message);
+        } catch (RuntimeException | LinkageError e) {
+            return null;
+        }
+    }
+
+    /** The lane that keeps an event in order with the others of its aggregate. One without an aggregate gets its own. */
+    Object laneOf(@Nullable Envelope event, Affinity owner) {
+        Aggregate aggregate =
+                event == null ? null : Aggregates.of(event.metadata()).orElse(null);
+        String tenant = owner.tenant();
+        if (aggregate == null || tenant == null || !owner.isDerived()) {
+            return aggregate == null ? new Object() : aggregate;
+        }
+        // An earlier event whose tenant could not be derived may be this tenant's.
+        Aggregate own = aggregate.of(tenant);
+        return source.isBusy(aggregate) && !source.isBusy(own) ? aggregate : own;
+    }
+
+    AckWindow window() {
+        return window;
+    }
+
+    RetryLog log() {
+        return log;
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    boolean isHalted() {
+        return halted;
+    }
+
+    /** A nack has stopped the connector. */
+    void halt(Throwable cause) {
+        halted = true;
+        ended(cause);
+    }
+
+    void logResponse(@Nullable Throwable failure) {
+        if (failure != null && !stopped) {
+            ConsumerLog.CONNECTOR_FAILED.limited(
+                    limiter, "response", failure, settings.channel(), "failed to ack or nack an event");
+        }
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+        ended(cause);
+    }
+
+    @Override
+    public void onComplete() {
+        ended(null);
+    }
+
+    /** Keeps reporting that the connector has stopped, until the outbox stops too. */
+    private void ended(@Nullable Throwable cause) {
+        AtomicBoolean paused = new AtomicBoolean();
+        source.submit(this, watch -> {
+            if (paused.getAndSet(true) && !stopped) {
+                stalls.ended();
+                consumers.reportFailure().run();
+                ConsumerLog.CONNECTOR_FAILED.limited(
+                        limiter,
+                        "ended",
+                        cause,
+                        settings.channel(),
+                        "has stopped delivering. Fix the cause and restart the application");
+            }
+            return Job.Next.retryAfter(REPORT_DELAY.toNanos());
+        });
+    }
+}

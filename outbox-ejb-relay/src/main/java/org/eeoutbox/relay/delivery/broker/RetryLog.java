@@ -1,0 +1,38 @@
+package org.eeoutbox.relay.delivery.broker;
+
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+
+/** Logs what becomes of a broker's message that has failed. Thread-safe. */
+record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
+
+    void retrying(String id, Action action, Failure failure) {
+        String channel = settings.channel();
+        if (action.is(Action.Type.RETRY_FOR_EVER)) {
+            String consequence = settings.parks()
+                    ? "cannot be parked, so it blocks later ones while it is retried. See the cause"
+                    : "blocks later ones while it is retried. Fix the cause, or set '" + settings.key("on-failure")
+                            + "'";
+            ConsumerLog.EXHAUSTED.limited(
+                    limiter, channel, failure.cause(), id, channel, action.attempts(), consequence);
+        } else if (action.is(Action.Type.WAIT)) {
+            String advice = "it stays unacked for " + action.delay() + ", which holds back other aggregates too. With '"
+                    + settings.key("on-failure") + "=park' an event waits in the database, if it can be parked.";
+            ConsumerLog.RETRYING.limited(limiter, channel + " waits", null, id, channel, advice);
+        } else {
+            // A consumer's own failure has been logged with its stack trace, but not the store's.
+            boolean outage = failure.kind() == Verdict.Kind.OUTAGE;
+            ConsumerLog.RETRYING.limited(
+                    limiter, channel, outage ? failure.cause() : null, id, channel, failure.cause());
+        }
+    }
+
+    void givenUp(String id, Action action, Failure failure) {
+        String consequence = action.is(Action.Type.SKIP) ? "is skipped" : "is nacked";
+        ConsumerLog.EXHAUSTED.log(failure.cause(), id, settings.channel(), action.attempts(), consequence);
+    }
+}

@@ -1,0 +1,124 @@
+package org.eeoutbox.relay.delivery.broker;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.engine.FailureText;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks what holds back a broker's channel: a connector that has stopped, a failing event or a hanging call. Thread-safe. */
+public final class Stalls {
+
+    /** From here on, the metrics also count a slow call as failing. */
+    private static final Duration HANGING = Duration.ofMinutes(1);
+
+    private record Retry(String eventId, String error, int failures, long since, boolean requested) {}
+
+    private final ConsumerSettings settings;
+    private final LongSupplier clock;
+    private final Map<Object, Retry> retries = new ConcurrentHashMap<>();
+    private volatile @Nullable Long endedAt;
+
+    Stalls(ConsumerSettings settings, LongSupplier nanoClock) {
+        this.settings = settings;
+        this.clock = nanoClock;
+    }
+
+    /** A message has failed, and is retried in place. */
+    void retrying(Object message, String eventId, Throwable cause) {
+        add(message, new Retry(eventId, FailureText.classes(cause), 1, clock.getAsLong(), false));
+    }
+
+    /** The same, or its consumer has asked for a wait. */
+    void retrying(Object message, String eventId, String consumer, Failure failure) {
+        if (failure.kind() == Kind.WAIT) {
+            String request = consumer + " has asked for a wait of " + failure.delay();
+            add(message, new Retry(eventId, request, 0, clock.getAsLong(), true));
+        } else {
+            retrying(message, eventId, failure.cause());
+        }
+    }
+
+    private void add(Object message, Retry latest) {
+        retries.merge(
+                message,
+                latest,
+                (earlier, next) -> new Retry(
+                        next.eventId(),
+                        next.error(),
+                        earlier.failures() + next.failures(),
+                        earlier.since(),
+                        next.requested()));
+    }
+
+    /** The time since the oldest message that is retried has first failed; empty if there is none on that channel. */
+    public Optional<Duration> retryAge(String channel) {
+        return retries.values().stream()
+                .filter(retry -> channel.equals(settings.channel()))
+                .map(retry -> age(retry.since()))
+                .max(Comparator.naturalOrder());
+    }
+
+    /** A message no longer waits on this node. */
+    void clear(Object message) {
+        retries.remove(message);
+    }
+
+    /** The connector delivers nothing more. */
+    void ended() {
+        if (endedAt == null) {
+            endedAt = clock.getAsLong();
+        }
+    }
+
+    /** The most serious stall, given this node's slow calls. An event that succeeds within {@code slow-after} is not one. */
+    public Optional<StalledConsumer> find(List<SlowCall> slowCalls) {
+        Long ended = endedAt;
+        if (ended != null) {
+            String reason = "The connector has stopped delivering. Fix the cause, and restart the application.";
+            return Optional.of(stall(reason, null, age(ended)));
+        }
+        return retries.values().stream()
+                .min(Comparator.comparingLong(Retry::since))
+                .filter(oldest -> age(oldest.since()).compareTo(settings.slowAfter()) >= 0)
+                .map(oldest -> stall(describe(oldest), oldest.eventId(), age(oldest.since())))
+                .or(() -> slowCalls.stream()
+                        .filter(call -> call.channel().equals(settings.channel()))
+                        .filter(call -> call.elapsed().compareTo(HANGING) >= 0)
+                        .max(Comparator.comparing(SlowCall::elapsed))
+                        .map(call -> stall(
+                                "A call of " + call.method() + " has not returned, and later events wait for it.",
+                                call.eventId(),
+                                call.elapsed())));
+    }
+
+    private String describe(Retry oldest) {
+        int others = retries.size() - 1;
+        String failures = oldest.failures() == 1 ? "once" : oldest.failures() + " times";
+        return (oldest.requested()
+                        ? "The consumer " + oldest.error() + ", and later events wait too."
+                        : "An event has failed " + failures + " (" + oldest.error()
+                                + "), and later events wait while it is retried.")
+                + (others > 0 ? " Other failing events: " + others + "." : "")
+                + (settings.onFailure() == ConsumerSettings.OnFailure.RETRY
+                        ? " Fix the cause, or set '" + settings.key("on-failure") + "=park'."
+                        : "");
+    }
+
+    private Duration age(long since) {
+        return Duration.ofNanos(clock.getAsLong() - since);
+    }
+
+    private StalledConsumer stall(String reason, @Nullable String eventId, Duration elapsed) {
+        return new StalledConsumer(settings.channel(), reason, Optional.ofNullable(eventId), Optional.of(elapsed));
+    }
+}

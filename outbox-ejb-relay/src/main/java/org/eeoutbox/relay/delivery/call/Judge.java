@@ -1,0 +1,106 @@
+package org.eeoutbox.relay.delivery.call;
+
+import java.sql.SQLException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.consumer.DatabaseError;
+import org.eeoutbox.internal.kafka.RegistryUnavailableException;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.engine.RedactedException;
+
+/** Makes the verdict on what a consumer of one channel has thrown. Nothing else looks into such an exception. Thread-safe. */
+final class Judge {
+
+    private final Dispatcher dispatcher;
+    private final String channel;
+    private final BooleanSupplier stopping;
+    private final boolean repeats;
+    private final boolean besideBatches;
+
+    /** Without {@code repeats}, no verdict asks for the call to be repeated at once. */
+    Judge(Dispatcher dispatcher, String channel, BooleanSupplier stopping, boolean repeats) {
+        this.dispatcher = dispatcher;
+        this.channel = channel;
+        this.stopping = stopping;
+        this.repeats = repeats;
+        this.besideBatches = dispatcher.channels().stream()
+                .anyMatch(each -> dispatcher.settings(each).batchSize() > 1);
+    }
+
+    /** Goes by the exception alone. That is enough for the outbox's own work around a call, which hides no cause. */
+    Failure classify(String consumer, String where, Throwable cause) {
+        if (causes(cause).anyMatch(this::isOutage)) {
+            return new Failure(Kind.OUTAGE, where, cause);
+        }
+        if (causes(cause).anyMatch(TenantException.class::isInstance)) {
+            return new Failure(Kind.NO_TENANT, where, cause);
+        }
+        RetryPolicy.Rule rule =
+                dispatcher.retries(channel).of(consumer).ruleFor(cause).orElse(null);
+        if (rule == null) {
+            return new Failure(Kind.FAILED, where, cause);
+        }
+        return rule.retryAfter()
+                .map(delay -> new Failure(Kind.WAIT, where, cause, delay))
+                .orElseGet(() -> new Failure(Kind.PERMANENT, where, cause));
+    }
+
+    /** Completes the verdict on a call. A consumer may have hidden the cause of its failure, so its store is probed. May block. */
+    Verdict afterCall(String consumer, Failure failure, Tables store) {
+        Throwable cause = failure.cause();
+        boolean outage = failure.kind() == Kind.OUTAGE;
+        if (!outage && stopping.getAsBoolean()) {
+            return outage(failure, "the application was stopping");
+        }
+        if (!outage && !store.isUsable()) {
+            return outage(failure, "the database was unavailable or read-only");
+        }
+        // A batch locks the rows of many events in any order. Without the inbox, the call may have committed something.
+        if (repeats && besideBatches && dispatcher.isIdempotent(channel, consumer) && isConflict(cause)) {
+            return new Verdict.Conflict(failure);
+        }
+        return repeats && !outage && hasLostConnection(cause) ? new Verdict.LostConnection(failure) : failure;
+    }
+
+    boolean isConflict(Throwable failure) {
+        return causes(failure).anyMatch(cause -> is(DatabaseError.CONFLICT, cause));
+    }
+
+    private static Failure outage(Failure failure, String when) {
+        return new Failure(
+                Kind.OUTAGE,
+                failure.where(),
+                new OutboxStoreException("A consumer failed while " + when + ".", failure.cause()));
+    }
+
+    /** A full disk is listed because its database still answers the probe. */
+    private boolean isOutage(Throwable cause) {
+        return cause instanceof OutboxStoreException
+                || cause instanceof RegistryUnavailableException
+                || is(DatabaseError.DISK_FULL, cause);
+    }
+
+    /** Not if the consumer has answered that with a wait of its own. */
+    private boolean hasLostConnection(Throwable failure) {
+        return causes(failure)
+                .takeWhile(cause -> !(cause instanceof RetryAfterException))
+                .anyMatch(cause -> is(DatabaseError.UNAVAILABLE, cause));
+    }
+
+    private boolean is(DatabaseError error, Throwable cause) {
+        return cause instanceof SQLException sql && dispatcher.support().classify(sql) == error;
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Causes.of(failure).map(RedactedException::original);
+    }
+}

@@ -1,0 +1,56 @@
+package org.eeoutbox.relay.delivery.call;
+
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.delivery.park.EmptyQueues;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+
+/** The row that a local delivery comes from. Operators can remove or change it once its claim has ended. Thread-safe. */
+public final class LocalRow {
+
+    private final Claimed row;
+    private final Tables store;
+    private final EmptyQueues queues;
+    private volatile boolean claimed = true;
+
+    /** The queues are those of the row's claim. */
+    public LocalRow(Claimed row, Tables store, EmptyQueues queues) {
+        this.row = row;
+        this.store = store;
+        this.queues = queues;
+    }
+
+    public OutboxEvent event() {
+        return row.event();
+    }
+
+    public Tables store() {
+        return store;
+    }
+
+    public EmptyQueues queues() {
+        return queues;
+    }
+
+    int attempts() {
+        return row.attempts();
+    }
+
+    /** Whether it has neither failed nor been republished or replayed. */
+    public boolean isUntried() {
+        return !row.isRetry() && !row.isReplay();
+    }
+
+    public boolean isClaimed() {
+        return claimed;
+    }
+
+    public void claimEnds() {
+        claimed = false;
+    }
+
+    /** Whether no operator has taken the event. That takes a query once the claim has ended. */
+    public boolean isUnchanged() {
+        return claimed || store.parking().get().isUnchanged(event());
+    }
+}

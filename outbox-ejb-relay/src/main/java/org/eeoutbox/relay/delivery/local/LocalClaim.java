@@ -1,0 +1,143 @@
+package org.eeoutbox.relay.delivery.local;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.call.LocalRow;
+import org.eeoutbox.relay.delivery.call.Outstanding;
+import org.eeoutbox.relay.delivery.park.EmptyQueues;
+import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events of one claim of a local or parked channel. The relay sends an event only after its predecessor's ack, so a batch looks
+ * ahead to the successors, and those that it has delivered are acked as soon as they are sent.
+ */
+final class LocalClaim implements Destination.Sends {
+
+    /** One event. It passes between the worker and the scheduler's threads with the send and the ack, and is never shared. */
+    static final class Link {
+        final LocalRow row;
+        private final Function<LocalRow, Delivery> deliveries;
+        private final @Nullable Link successor;
+        private boolean mayBatch;
+        private int joinedSuccessors;
+        private @Nullable Delivery delivery;
+
+        private Link(
+                LocalRow row, Function<LocalRow, Delivery> deliveries, @Nullable Link successor, boolean mayBatch) {
+            this.row = row;
+            this.deliveries = deliveries;
+            this.successor = successor;
+            this.mayBatch = mayBatch;
+        }
+
+        Delivery delivery() {
+            if (delivery == null) {
+                delivery = deliveries.apply(row);
+            }
+            return delivery;
+        }
+
+        /** How many events, from this one on, can join a batch. */
+        int batchable(int most) {
+            int count = 0;
+            for (Link link = this; count < most && link != null && link.mayBatch; link = link.successor) {
+                count++;
+            }
+            return count;
+        }
+
+        /** Hands over so many events, or those before the first that cannot be read. Each is offered to one batch only. */
+        List<Outstanding> join(int events) {
+            List<Outstanding> joined = new ArrayList<>();
+            for (Link link = this; joined.size() < events && link != null; link = link.successor) {
+                link.mayBatch = false;
+                Outstanding event = link.delivery().outstanding().orElse(null);
+                if (event == null) {
+                    break;
+                }
+                joined.add(event);
+            }
+            joinedSuccessors = joined.size() - 1;
+            return joined;
+        }
+
+        /** Call it after this event's batch has ended, and before its ack. */
+        void recordSuccessors(DeliveredAhead ahead) {
+            for (Link link = successor; joinedSuccessors > 0 && link != null; link = link.successor) {
+                joinedSuccessors--;
+                ahead.put(link.row.event().id(), link.delivery().outstanding().orElseThrow().consumers());
+            }
+        }
+
+        private void retainConsumers(Set<String> remaining) {
+            delivery().outstanding().ifPresent(event -> event.consumers().retainAll(remaining));
+        }
+
+        private boolean isDone() {
+            return delivery != null
+                    && delivery.outstanding().filter(Outstanding::isDone).isPresent();
+        }
+    }
+
+    private final Map<UUID, Link> links = new HashMap<>();
+    private final Function<Link, CompletionStage<Void>> sender;
+    private final DeliveredAhead ahead;
+
+    /** An event that has failed before is likely to fail again, and a replayed one to be a duplicate. Neither joins a batch. */
+    LocalClaim(
+            List<List<Claimed>> chains,
+            Tables store,
+            LocalDestination.Consumers consumers,
+            Function<Link, CompletionStage<Void>> sender,
+            DeliveredAhead ahead) {
+        this.sender = sender;
+        this.ahead = ahead;
+        ahead.removeExpired();
+        EmptyQueues queues = new EmptyQueues(() -> aggregates(chains));
+        for (List<Claimed> chain : chains) {
+            Link link = null;
+            for (int i = chain.size() - 1; i >= 0; i--) {
+                LocalRow row = new LocalRow(chain.get(i), store, queues);
+                link = new Link(row, consumers.delivery(), link, consumers.batches() && row.isUntried());
+                links.put(row.event().id(), link);
+            }
+        }
+    }
+
+    private static Set<Aggregate> aggregates(List<List<Claimed>> chains) {
+        return chains.stream()
+                .map(chain -> chain.get(0).event())
+                .filter(event -> event.sequence().isPresent())
+                .map(event -> new Aggregate(
+                        event.message().aggregateType(), event.message().aggregateId()))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public CompletionStage<Void> send(OutboxEvent event) {
+        Link link = requireNonNull(links.get(event.id()));
+        ahead.take(event.id()).filter(remaining -> link.row.isUntried()).ifPresent(link::retainConsumers);
+        return link.isDone() ? CompletableFuture.completedStage(null) : sender.apply(link);
+    }
+
+    @Override
+    public void claimEnds() {
+        links.values().forEach(link -> link.row.claimEnds());
+    }
+}

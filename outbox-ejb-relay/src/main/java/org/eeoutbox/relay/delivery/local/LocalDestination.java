@@ -1,0 +1,154 @@
+package org.eeoutbox.relay.delivery.local;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.call.LocalRow;
+import org.eeoutbox.relay.delivery.route.StoreGate;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.Scheduler;
+import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.ShardId;
+
+/**
+ * Feeds a scheduler from one channel of the relay: a local channel, or the channel of one consumer's parked events. The
+ * success of the calls is the ack. Thread-safe.
+ */
+public final class LocalDestination implements Destination {
+
+    /**
+     * The consumers of the channel's rows.
+     *
+     * @param whyUnknown tells why a row has to stay for another deployment
+     * @param batches whether its rows may form batches, which parked copies do not
+     */
+    public record Consumers(
+            Function<LocalRow, Delivery> delivery,
+            Function<OutboxEvent, Optional<String>> whyUnknown,
+            boolean batches) {}
+
+    /** What the destinations of one channel in all stores have in common. */
+    private record Shared(
+            String channel, Scheduler scheduler, Scheduler.Source source, StoreGate gate, Consumers consumers) {}
+
+    private final Shared shared;
+    private final Tables store;
+    private final Map<UUID, Job> sends = new ConcurrentHashMap<>();
+    private final DeliveredAhead ahead = new DeliveredAhead();
+    private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
+    private volatile Consumer<ShardId> wakeRelay = shard -> {};
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    /** The gate is that of the scheduler. */
+    public LocalDestination(String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, Tables store) {
+        this(
+                new Shared(
+                        channel,
+                        scheduler,
+                        consumers.batches() ? scheduler.newBatchSource() : scheduler.newSource(),
+                        gate,
+                        consumers),
+                store);
+    }
+
+    private LocalDestination(Shared shared, Tables store) {
+        this.shared = shared;
+        this.store = store;
+    }
+
+    /** The same channel in another store. The two share their capacity, so a store that sends nothing costs nothing. */
+    public LocalDestination in(Tables other) {
+        return new LocalDestination(shared, other);
+    }
+
+    /** Its relay has stopped. */
+    public void close() {
+        capacityListeners.forEach(shared.source()::remove);
+        sends.values().forEach(shared.scheduler()::cancel);
+        wakeRelay = shard -> {};
+    }
+
+    /** Always present, since only the claim knows how many attempts a row has used. */
+    @Override
+    public Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
+        return Optional.of(new LocalClaim(chains.get(), store, shared.consumers(), this::submit, ahead));
+    }
+
+    /** The engine keeps each aggregate's order, so every event has a lane of its own. */
+    private CompletionStage<Void> submit(LocalClaim.Link link) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        UUID id = link.row.event().id();
+        Job job = shared.source().submit(id, new RowTask(link, ahead, result));
+        sends.put(id, job);
+        return result.whenComplete((acked, failure) -> sends.remove(id, job));
+    }
+
+    @Override
+    public int capacity() {
+        return shared.gate().holdsJobsOf(store.name()) ? 0 : shared.source().capacity();
+    }
+
+    @Override
+    public void onCapacity(Runnable wakeUp) {
+        capacityListeners.add(wakeUp);
+        shared.source().onCapacity(wakeUp);
+    }
+
+    @Override
+    public Optional<String> whyUnknown(OutboxEvent event) {
+        return shared.consumers().whyUnknown().apply(event);
+    }
+
+    @Override
+    public void unclaimed(OutboxEvent event, String reason) {
+        ConsumerLog.UNCLAIMED.limited(limiter, "", null, event.id(), shared.channel(), reason);
+    }
+
+    @Override
+    public boolean tracksSends() {
+        return true;
+    }
+
+    @Override
+    public String progress(OutboxEvent event) {
+        return Optional.ofNullable(sends.get(event.id()))
+                .flatMap(shared.scheduler()::progress)
+                .map(call -> call.method() + " has been running for "
+                        + call.elapsed().toSeconds() + " s.")
+                .orElse("Its consumers are being called.");
+    }
+
+    @Override
+    public void onStored(Consumer<ShardId> wake) {
+        wakeRelay = wake;
+    }
+
+    /** An event has been parked on this channel. */
+    public void stored(ShardId shard) {
+        wakeRelay.accept(shard);
+    }
+
+    @Override
+    public void cancel(OutboxEvent event) {
+        Optional.ofNullable(sends.remove(event.id())).ifPresent(shared.scheduler()::cancel);
+    }
+
+    @Override
+    public void poolExhausted() {
+        ConsumerLog.POOL_EXHAUSTED.limited(limiter, "", null, shared.channel());
+    }
+}

@@ -1,0 +1,73 @@
+package org.eeoutbox.relay.delivery.park;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.EventOrder;
+
+/** Derives a copy's id from what was received, so that a redelivery is parked once and different messages never merge. */
+final class CopyId {
+
+    /**
+     * These differ between the deliveries of one message. {@link ParkedCopy#UNKNOWN_TO} may too, but only a copy with that
+     * header reaches a consumer that is added later, so no other copy can stand in for it.
+     */
+    private static final Set<String> OF_A_DELIVERY =
+            Set.of("JMSXDeliveryCount", "x-delivery-count", ParkedCopy.METHOD, ParkedCopy.TAKEN_BY, ParkedCopy.FAILURE);
+
+    /** These differ when a producer sends an event again. */
+    private static final Set<String> OF_A_SEND = Set.of(
+            "outbox.partition",
+            "outbox.offset",
+            "outbox.timestamp",
+            "JMSMessageID",
+            "JMSTimestamp",
+            "traceparent",
+            "tracestate",
+            "ce.traceparent",
+            "ce.tracestate");
+
+    private CopyId() {}
+
+    /** The id that the release b98b54c4 gave a CloudEvent's copy. Only the inbox may take it for the message's identity. */
+    static Optional<UUID> inEarlierRelease(OutboxMessage copy) {
+        String prefix = copy.channel().orElseThrow() + '\n' + copy.headers().getOrDefault("ce.source", "") + '\n';
+        return Optional.ofNullable(copy.headers().get("ce.id"))
+                .map(id -> UUID.nameUUIDFromBytes((prefix + id).getBytes(UTF_8)));
+    }
+
+    /** With the inbox, a producer's duplicate of a numbered event has the same id too, since it would have no effect. */
+    static UUID of(OutboxMessage copy, boolean inbox) {
+        Map<String, String> headers = new TreeMap<>(copy.headers());
+        if (Stream.of("ce.id", "outbox.offset", "JMSMessageID").noneMatch(headers::containsKey)) {
+            return UUID.randomUUID(); // Nothing tells a redelivery from an equal message.
+        }
+        headers.keySet().removeAll(OF_A_DELIVERY);
+        if (inbox
+                && headers.containsKey("ce.id")
+                && new EventOrder(headers).position().isPresent()) {
+            headers.keySet().removeAll(OF_A_SEND);
+        }
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        Stream.concat(
+                        Stream.of(
+                                copy.channel().orElseThrow(),
+                                copy.aggregateType(),
+                                copy.aggregateId(),
+                                copy.contentType()),
+                        headers.entrySet().stream().flatMap(header -> Stream.of(header.getKey(), header.getValue())))
+                .forEach(text -> content.writeBytes((text.length() + ":" + text).getBytes(UTF_8)));
+        copy.payload().ifPresent(payload -> {
+            content.write('=');
+            content.writeBytes(payload);
+        });
+        return UUID.nameUUIDFromBytes(content.toByteArray());
+    }
+}

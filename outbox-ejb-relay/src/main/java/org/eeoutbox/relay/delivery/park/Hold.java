@@ -1,0 +1,199 @@
+package org.eeoutbox.relay.delivery.park;
+
+import static java.util.stream.Collectors.toSet;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.EventOrder;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parks the events of one consumer, and decides which of them wait behind their aggregate's queue of parked ones. Thread-safe.
+ *
+ * <p>An event passes the queue in two cases. A redelivery from before the queue does, since behind it, its effect would come
+ * last. And where the inbox rejects gaps, an event does that the queue may be waiting for. The inbox then keeps the order, and
+ * such an event is parked outside the queue if it fails.
+ */
+public final class Hold {
+
+    /** How much of a long queue is compared with a redelivery. */
+    private static final int MAX_COMPARED = 1_000;
+
+    private final Dispatcher dispatcher;
+    private final String consumer;
+    private final String channel;
+    private final BiConsumer<String, ShardId> wakeRelay;
+    private final boolean idempotent;
+    private final boolean receives;
+
+    /** The hold of each consumer of a channel; none unless it parks. The relay is woken by its store's name. */
+    public static Map<String, Hold> of(Dispatcher dispatcher, String incoming, BiConsumer<String, ShardId> wakeRelay) {
+        Map<String, Hold> holds = new LinkedHashMap<>();
+        if (dispatcher.settings(incoming).parks()) {
+            dispatcher
+                    .consumers(incoming)
+                    .forEach(each -> holds.put(each, new Hold(dispatcher, incoming, each, wakeRelay)));
+        }
+        return holds;
+    }
+
+    private Hold(Dispatcher dispatcher, String incoming, String consumer, BiConsumer<String, ShardId> wakeRelay) {
+        this.dispatcher = dispatcher;
+        this.consumer = consumer;
+        this.channel = Parking.channel(incoming, consumer);
+        this.wakeRelay = wakeRelay;
+        this.idempotent = dispatcher.isIdempotent(incoming, consumer);
+        this.receives = !dispatcher.isLocal(incoming);
+    }
+
+    /** The channel of the copies. */
+    public String channel() {
+        return channel;
+    }
+
+    /** Whether an event is known to have no queue to wait behind. */
+    public boolean isClear(Route route, EmptyQueues queues) {
+        return route.queues().stream().allMatch(queue -> queues.contains(this, queue));
+    }
+
+    Set<Aggregate> withoutQueue(Tables store, Set<Aggregate> aggregates) {
+        return aggregates.isEmpty()
+                ? Set.of()
+                : store
+                        .parking()
+                        .get()
+                        .withoutQueue(aggregates.stream().map(this::key).collect(toSet()))
+                        .stream()
+                        .map(key -> new Aggregate(key.type(), key.id()))
+                        .collect(toSet());
+    }
+
+    private AggregateKey key(Aggregate aggregate) {
+        return new AggregateKey(channel, aggregate.type(), aggregate.id());
+    }
+
+    /**
+     * Compares an event with one of its route's queues. The copy is made only if that queue exists.
+     *
+     * @return why the consumer is not called; empty if it is
+     */
+    public Optional<Verdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
+        Parking parking = queue.store().parking().get();
+        AggregateKey key = key(queue.aggregate());
+        Parking.State state = parking.state(key);
+        if (state == Parking.State.EMPTY) {
+            return Optional.empty();
+        }
+        OutboxMessage message = copy.get();
+        EventOrder order = new EventOrder(message.headers());
+        if (isOrderedByInbox(order) && parking.hasLater(key, order)) {
+            boolean parked = Stream.concat(Stream.of(id(message)), CopyId.inEarlierRelease(message).stream())
+                    .anyMatch(parking::contains);
+            if (parked) {
+                return Optional.of(Verdict.DONE);
+            }
+            expectFirst(route, parking.first(key, MAX_COMPARED), order);
+            return Optional.empty();
+        }
+        // The first copy decides for nearly all events, so the whole queue is rarely read.
+        if (arrivedBefore(order, parking.first(key, 1)) && arrivedBefore(order, parking.first(key, MAX_COMPARED))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                state == Parking.State.DRAINING ? Verdict.NotCalled.QUEUE_DRAINS : Verdict.NotCalled.QUEUE_IS_BLOCKED);
+    }
+
+    private static boolean arrivedBefore(EventOrder event, List<EventOrder> copies) {
+        return copies.stream().allMatch(event::arrivedBefore);
+    }
+
+    /**
+     * Tells the inbox which event comes first. It would otherwise take this one for the first of an aggregate that it does not know,
+     * or has forgotten.
+     */
+    private void expectFirst(Route route, List<EventOrder> queue, EventOrder event) {
+        expect(
+                route,
+                queue.stream().filter(copy -> copy.precedes(event)).findFirst().orElse(event));
+    }
+
+    /** Without a tenant there is no inbox to tell. */
+    private void expect(Route route, EventOrder event) {
+        if (route.admitted()) {
+            route.scope().run(() -> dispatcher.support().expect(ParkedCopy.metadata(event.headers()), consumer));
+        }
+    }
+
+    /**
+     * Whether a copy that was parked without a known tenant has to wait for the tenant's own queue. That queue is older, since
+     * no event joins it while this copy is parked, unless the event may pass the copy.
+     */
+    public boolean followsOwnQueue(Route route, Tables store, OutboxMessage copy) {
+        String tenant = route.owned().tenant();
+        if (tenant == null || !route.admitted() || !copy.ordered()) {
+            return false;
+        }
+        Aggregate stored = new Aggregate(copy.aggregateType(), copy.aggregateId());
+        boolean qualified = stored.id().startsWith(TenantNames.prefix(tenant));
+        if (qualified && store.is(route.parksIn())) {
+            return false;
+        }
+        EventOrder order = new EventOrder(copy.headers());
+        // A listed store may be in the default store's database, where the copy finds itself.
+        return route.parksIn().parking().get().first(key(qualified ? stored : stored.of(tenant)), 1).stream()
+                .anyMatch(first -> !first.equals(order) && !order.precedes(first) && !order.arrivedBefore(first));
+    }
+
+    private boolean isOrderedByInbox(EventOrder event) {
+        return receives
+                && idempotent
+                && dispatcher.support().rejectsGaps(consumer)
+                && event.position()
+                        .filter(position -> position.previousSequence().isPresent())
+                        .isPresent();
+    }
+
+    /** Like {@link #park}, after a failure, which the inbox may not have seen. */
+    public Optional<UUID> parkFailed(Route route, OutboxMessage copy, @Nullable OutboxEvent row) {
+        Optional.of(new EventOrder(copy.headers()))
+                .filter(this::isOrderedByInbox)
+                .ifPresent(order -> expect(route, order));
+        return park(route.parksIn(), copy, row);
+    }
+
+    /**
+     * Stores a copy, and wakes the relay.
+     *
+     * @param row from which the copy is made; null for a broker's message
+     * @return the copy's id; empty if an operator has removed or changed the row
+     */
+    public Optional<UUID> park(Tables store, OutboxMessage copy, @Nullable OutboxEvent row) {
+        UUID id = id(copy);
+        boolean sorted = isOrderedByInbox(new EventOrder(copy.headers()));
+        Optional<ShardId> shard = store.parking().get().park(id, copy, sorted, row);
+        shard.ifPresent(stored -> wakeRelay.accept(store.name(), stored));
+        return shard.map(stored -> id);
+    }
+
+    private UUID id(OutboxMessage copy) {
+        return CopyId.of(copy, idempotent);
+    }
+}

@@ -1,0 +1,203 @@
+package org.eeoutbox.relay.delivery.park;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.relay.delivery.route.Aggregates;
+import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
+import org.eeoutbox.spi.Utf8;
+
+/**
+ * Turns a received event into a message of the outbox, and back. This is a stored format.
+ *
+ * <p>The payload stays as it was received, and so do most headers. A CloudEvents attribute becomes the header
+ * {@code ce.<name>}, and a detail of the broker's record {@code outbox.<name>}. A header or attribute whose name the outbox
+ * does not allow becomes {@code outbox.header.<n>} or {@code outbox.attribute.<n>}, with the URL-encoded name, an equals sign
+ * and the value. The copy of a tenant's event is stored as that tenant's, in the form of {@link TenantNames}.
+ */
+public final class ParkedCopy {
+
+    private static final String ATTRIBUTE = "ce.";
+    private static final String OWN = "outbox.";
+    private static final String ESCAPED_HEADER = OWN + "header.";
+    private static final String ESCAPED_ATTRIBUTE = OWN + "attribute.";
+
+    /** The consumer's method that takes the event. */
+    public static final String METHOD = OWN + "method";
+
+    /** Another consumer that takes the event. The copy only keeps its aggregate's order. */
+    public static final String TAKEN_BY = OWN + "taken-by";
+
+    /** The {@link #names} of the channel's consumers, none of which takes the event. */
+    public static final String UNKNOWN_TO = OWN + "unknown-to";
+
+    /** A {@link RecordedFailure}. Consumers do not see it. */
+    static final String FAILURE = OWN + "failure";
+
+    private static final String CONTENT_TYPE = "content-type";
+    private static final String DATA_CONTENT_TYPE = "datacontenttype";
+    private static final String NO_CONTENT_TYPE = "application/octet-stream";
+    private static final Pattern PLAIN_HEADER = Pattern.compile(
+            "(?!ce[._]|outbox\\.|" + TenantNames.ATTRIBUTE + "$|(?i:content-type)$)[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    private static final Pattern PLAIN_ATTRIBUTE = Pattern.compile("[A-Za-z0-9._-]{1,90}");
+
+    private ParkedCopy() {}
+
+    /**
+     * Throws an {@link OutboxMessageException} if the event cannot be stored whole.
+     *
+     * @param purpose the header {@link #METHOD}, {@link #TAKEN_BY} or {@link #UNKNOWN_TO}
+     */
+    public static OutboxMessage of(String channel, Envelope event, Map.Entry<String, String> purpose) {
+        return of(channel, event, Aggregates.ofCopy(event.metadata()), purpose);
+    }
+
+    /** The same for the queue of a given aggregate. */
+    public static OutboxMessage of(
+            String channel, Envelope event, Aggregate aggregate, Map.Entry<String, String> purpose) {
+        EventMetadata metadata = event.metadata();
+        Map<String, String> attributes = new TreeMap<>(metadata.attributes());
+        Map<String, String> headers = new TreeMap<>(metadata.headers());
+        String contentType = metadata.attribute(DATA_CONTENT_TYPE)
+                .or(() -> metadata.header(CONTENT_TYPE))
+                .filter(type -> Aggregates.fits(type, OutboxMessage.MAX_CONTENT_TYPE))
+                .orElse(NO_CONTENT_TYPE);
+        attributes.remove(DATA_CONTENT_TYPE, contentType);
+        headers.remove(CONTENT_TYPE, contentType);
+        attributes.forEach((name, value) -> headers.remove("ce_" + name, value));
+        OutboxMessage.Builder message = OutboxMessage.about(aggregate.type(), aggregate.id())
+                .channel(channel)
+                .contentType(contentType)
+                .type(metadata.attribute("type")
+                        .filter(type -> Aggregates.fits(type, OutboxMessage.MAX_TYPE))
+                        .orElse("unknown"))
+                .version(metadata.attribute("schemaversion")
+                        .filter(text -> text.matches("[1-9][0-9]{0,8}"))
+                        .map(Integer::valueOf)
+                        .orElse(1));
+        Optional<String> tenant =
+                metadata.tenant().filter(name -> TenantNames.whyInvalid(name).isEmpty());
+        tenant.ifPresent(name -> headers.remove(TenantNames.ATTRIBUTE, name));
+        write(message, attributes, PLAIN_ATTRIBUTE, ATTRIBUTE, ESCAPED_ATTRIBUTE);
+        write(message, headers, PLAIN_HEADER, "", ESCAPED_HEADER);
+        tenant.ifPresent(name -> message.extension(TenantNames.ATTRIBUTE, name));
+        message.header(purpose.getKey(), purpose.getValue());
+        if (metadata instanceof BrokerRecord record) {
+            record.details().forEach((name, value) -> message.header(OWN + name, encodable(value)));
+        }
+        if (event.payload() instanceof byte[] payload) {
+            message.payload(payload);
+        } else if (event.payload() != null) {
+            throw new OutboxMessageException(
+                    "The connector delivered a " + event.payload().getClass().getName()
+                            + ", which cannot be stored. Configure the channel to deliver bytes.");
+        }
+        return (Aggregates.ordering(metadata).isPresent() ? message : message.unordered()).build();
+    }
+
+    public static String names(Collection<String> consumers) {
+        return consumers.stream().map(name -> URLEncoder.encode(name, UTF_8)).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Whether a consumer may have been added for a copy's type. A copy from an earlier release does not say if some other
+     * consumer took its event, which is in doubt only where unknown types fail.
+     */
+    public static boolean mayBeOwedTo(OutboxMessage copy, String consumer, boolean unknownTypesFail) {
+        Map<String, String> headers = copy.headers();
+        if (headers.containsKey(METHOD) || headers.containsKey(TAKEN_BY)) {
+            return false;
+        }
+        String others = headers.get(UNKNOWN_TO);
+        return others == null ? unknownTypesFail : !List.of(others.split(",")).contains(names(List.of(consumer)));
+    }
+
+    /** The same copy for another consumer, whose method takes it. */
+    public static OutboxMessage forAnother(OutboxMessage copy, String channel, String method) {
+        OutboxMessage.Builder other = copy.toBuilder().channel(channel).header(METHOD, method);
+        return (copy.headers().containsKey(FAILURE) ? other.header(FAILURE, "") : other).build();
+    }
+
+    private static void write(
+            OutboxMessage.Builder message,
+            Map<String, String> values,
+            Pattern plain,
+            String prefix,
+            String escapedPrefix) {
+        int escaped = 0;
+        for (Map.Entry<String, String> each : values.entrySet()) {
+            if (plain.matcher(each.getKey()).matches()) {
+                message.header(prefix + each.getKey(), encodable(each.getValue()));
+            } else {
+                message.header(
+                        escapedPrefix + ++escaped,
+                        URLEncoder.encode(each.getKey(), UTF_8) + '=' + encodable(each.getValue()));
+            }
+        }
+    }
+
+    /** A JMS property can hold half of a surrogate pair. */
+    private static String encodable(String text) {
+        return Utf8.canEncode(text) ? text : new String(text.getBytes(UTF_8), UTF_8);
+    }
+
+    /**
+     * The event as it was received, with an operator's repairs.
+     *
+     * @param followsSkip whether it names no predecessor, since the inbox would wait for that one in vain
+     */
+    public static Envelope restore(OutboxMessage copy, boolean followsSkip) {
+        Map<String, String> stored = new HashMap<>(copy.headers());
+        stored.remove(FAILURE);
+        if (followsSkip) {
+            stored.remove(ATTRIBUTE + "previoussequence");
+        }
+        return new Envelope(metadata(stored, copy.contentType()), copy.payload().orElse(null));
+    }
+
+    /** The tenant as whom a copy is delivered, if it names one. */
+    public static Optional<String> tenant(OutboxMessage copy) {
+        return Optional.ofNullable(copy.headers().get(ATTRIBUTE + TenantNames.ATTRIBUTE));
+    }
+
+    /** Without the content type. */
+    public static EventMetadata metadata(Map<String, String> stored) {
+        return metadata(stored, NO_CONTENT_TYPE);
+    }
+
+    private static EventMetadata metadata(Map<String, String> stored, String contentType) {
+        Map<String, String> attributes = new HashMap<>();
+        Map<String, String> headers = new HashMap<>();
+        stored.forEach((name, value) -> {
+            int split = value.indexOf('=');
+            if ((name.startsWith(ESCAPED_HEADER) || name.startsWith(ESCAPED_ATTRIBUTE)) && split >= 0) {
+                (name.startsWith(ESCAPED_HEADER) ? headers : attributes)
+                        .put(URLDecoder.decode(value.substring(0, split), UTF_8), value.substring(split + 1));
+            } else if (name.startsWith(ATTRIBUTE)) {
+                attributes.put(name.substring(ATTRIBUTE.length()), value);
+            } else {
+                headers.putIfAbsent(name, value);
+            }
+        });
+        if (!contentType.equals(NO_CONTENT_TYPE)) {
+            attributes.put(DATA_CONTENT_TYPE, contentType);
+            headers.putIfAbsent(CONTENT_TYPE, contentType);
+        }
+        return EventMetadata.of(attributes, headers);
+    }
+}

@@ -1,0 +1,68 @@
+package org.eeoutbox.relay.delivery.park;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.engine.FailureText;
+
+/**
+ * Carries a permanent failure or a requested wait from an event to its parked copy. This is a stored format: the header
+ * {@link ParkedCopy#FAILURE} has {@code permanent} or the milliseconds to wait, a blank, and the error.
+ *
+ * <p>The copy cannot simply be stored as quarantined or waiting. That takes its shard's lock, which the relay holds during
+ * calls that need the very threads that would wait for it. So the copy is stored as pending, and its first delivery reports the
+ * recorded failure instead of making a call.
+ */
+public final class RecordedFailure {
+
+    private static final int MAX_ERROR = 500;
+    private static final String PERMANENT = "permanent";
+    private static final Pattern HEADER = Pattern.compile("(?s)(" + PERMANENT + "|[0-9]{1,9}) (.*)");
+
+    /** Removed from the stored error, since the exception that later reports the failure puts its own class in front. */
+    private static final Pattern API_CLASS =
+            Pattern.compile("^org\\.eeoutbox\\.(PermanentFailure|RetryAfter)Exception: ");
+
+    private RecordedFailure() {}
+
+    /** After an ordinary failed attempt, the copy stays as it is. */
+    public static OutboxMessage addTo(OutboxMessage copy, Failure failure) {
+        if (failure.kind() != Kind.PERMANENT && failure.kind() != Kind.WAIT) {
+            return copy;
+        }
+        String error =
+                API_CLASS.matcher(FailureText.withRootCause(failure.cause())).replaceFirst("");
+        String header = (failure.kind() == Kind.PERMANENT
+                        ? PERMANENT
+                        : Long.toString(failure.delay().toMillis()))
+                + ' '
+                + Log.oneLine(error.substring(0, Math.min(error.length(), MAX_ERROR)));
+        // The cut may have split a surrogate pair.
+        return copy.toBuilder()
+                .header(ParkedCopy.FAILURE, new String(header.getBytes(UTF_8), UTF_8))
+                .build();
+    }
+
+    public static Optional<Failure> of(OutboxMessage copy, String consumer) {
+        Matcher header = HEADER.matcher(copy.headers().getOrDefault(ParkedCopy.FAILURE, ""));
+        if (!header.matches()) {
+            return Optional.empty();
+        }
+        String where = copy.headers().getOrDefault(ParkedCopy.METHOD, consumer);
+        String error = header.group(2);
+        if (header.group(1).equals(PERMANENT)) {
+            return Optional.of(new Failure(Kind.PERMANENT, where, new PermanentFailureException(error)));
+        }
+        Duration delay = Duration.ofMillis(Long.parseLong(header.group(1)));
+        return Optional.of(new Failure(Kind.WAIT, where, new RetryAfterException(error, delay), delay));
+    }
+}

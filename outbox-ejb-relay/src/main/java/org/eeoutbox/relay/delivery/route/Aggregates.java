@@ -1,0 +1,81 @@
+package org.eeoutbox.relay.delivery.route;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.connector.AggregateGate;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.spi.Utf8;
+
+/** Finds the aggregate of a received event, also of another producer. */
+public final class Aggregates {
+
+    /** The aggregate type of another producer's record. */
+    private static final String KEY = "key";
+
+    /** Both parts fit the outbox's columns. */
+    public record Aggregate(String type, String id) {
+
+        /** The aggregate of this type and id that belongs to a tenant, in its stored form. */
+        public Aggregate of(String tenant) {
+            String prefix = TenantNames.prefix(TenantNames.whyInvalid(tenant).isEmpty() ? tenant : hash(tenant));
+            return new Aggregate(type, prefix + fitting(id, OutboxMessage.MAX_AGGREGATE_ID - prefix.length()));
+        }
+    }
+
+    private static final Aggregate WITHOUT_KEY = new Aggregate("record", "without key");
+
+    private Aggregates() {}
+
+    /** Empty for a record without a key, which no broker keeps in order with any other. */
+    public static Optional<Aggregate> of(EventMetadata event) {
+        return withoutTenant(event).map(aggregate -> qualify(aggregate, event));
+    }
+
+    /** The aggregate under which the event is parked. */
+    public static Aggregate ofCopy(EventMetadata event) {
+        return qualify(withoutTenant(event).orElse(WITHOUT_KEY), event);
+    }
+
+    private static Aggregate qualify(Aggregate aggregate, EventMetadata event) {
+        return event.tenant().map(aggregate::of).orElse(aggregate);
+    }
+
+    /** The aggregate that the event would have if it named no tenant. */
+    public static Optional<Aggregate> withoutTenant(EventMetadata event) {
+        Optional<String> type = event.attribute("aggregatetype");
+        if (type.isPresent() && event.aggregateId().isPresent()) {
+            return event.aggregateId()
+                    .map(id -> new Aggregate(
+                            fitting(type.get(), OutboxMessage.MAX_AGGREGATE_TYPE),
+                            fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
+        }
+        return (event instanceof BrokerRecord record ? record.key() : Optional.<String>empty())
+                .or(() -> Optional.ofNullable(AggregateGate.keyOf(event)))
+                .map(id -> new Aggregate(KEY, fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
+    }
+
+    /** The aggregate in whose order the event stands. An outbox sends its unordered events without a sequence. */
+    public static Optional<Aggregate> ordering(EventMetadata event) {
+        boolean unordered = event.attribute("aggregatetype").isPresent()
+                && event.attribute("schemaversion").isPresent()
+                && event.attribute("sequence").isEmpty();
+        return unordered ? Optional.empty() : of(event);
+    }
+
+    public static boolean fits(String text, int length) {
+        return !text.isBlank() && text.length() <= length && text.indexOf('\0') < 0 && Utf8.canEncode(text);
+    }
+
+    private static String fitting(String text, int length) {
+        return fits(text, length) ? text : hash(text);
+    }
+
+    private static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
+    }
+}

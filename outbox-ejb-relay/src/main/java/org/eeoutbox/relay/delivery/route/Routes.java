@@ -1,0 +1,155 @@
+package org.eeoutbox.relay.delivery.route;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.Tenancy;
+import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.consumer.TenantScope;
+import org.eeoutbox.relay.consumer.WithTenant;
+import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the tenant and the store of each delivered event. Thread-safe.
+ *
+ * <p>The event's own tenant wins over a derived one. If its tenant is missing or unknown, it still gets a route, whose
+ * scope fails all work that needs a tenant. A local event is parked beside its row. A broker's message is parked in its tenant's store, or
+ * without one in the default store.
+ */
+public final class Routes {
+
+    /**
+     * An event with the name of its tenant, which has not been checked.
+     *
+     * @param event shows the tenant
+     * @param tenant null if it has none
+     * @param problem why none could be derived
+     */
+    public record Owned(
+            Envelope event,
+            @Nullable String tenant,
+            boolean derived,
+            @Nullable TenantException problem) {}
+
+    private final ConsumerSupport support;
+    private final @Nullable Tenancy tenancy;
+    private final Tables byDefault;
+    private final boolean oneStore;
+
+    /** By tenant, as of its last delivery. Empty while there is only the default store. */
+    private final Map<String, Tables> lastSeen = new ConcurrentHashMap<>();
+
+    private volatile boolean severalStores;
+
+    /** With {@code oneStore}, the default store stands for all that are listed. */
+    public Routes(Dispatcher dispatcher, Supplier<Parking> parking, boolean oneStore) {
+        this.support = dispatcher.support();
+        this.tenancy = dispatcher.tenancy().orElse(null);
+        this.oneStore = oneStore;
+        this.byDefault = new Tables(
+                Tenants.DEFAULT_STORE,
+                parking,
+                tenancy == null
+                        ? support::isDatabaseAvailable
+                        : tenancy.stores().defaultStore()::isAvailable,
+                () -> true);
+    }
+
+    public boolean hasTenants() {
+        return tenancy != null;
+    }
+
+    public Tables defaultStore() {
+        return byDefault;
+    }
+
+    public Tables tablesOf(Store store) {
+        if (oneStore || store.name().equals(Tenants.DEFAULT_STORE)) {
+            return byDefault;
+        }
+        severalStores = true;
+        return new Tables(
+                store.name(),
+                store::parking,
+                store::isAvailable,
+                () -> requireNonNull(tenancy).stores().listed().contains(store));
+    }
+
+    /** The store that a tenant had at its last delivery; null if that is not known, or if there is only one. Does not block. */
+    public @Nullable Tables lastStoreOf(@Nullable String tenant) {
+        return tenant == null ? null : lastSeen.get(tenant);
+    }
+
+    public void forget(Store store) {
+        lastSeen.values().removeIf(tables -> tables.name().equals(store.name()));
+    }
+
+    /** Calls the application only for an event that names no tenant. */
+    public Owned identify(Envelope event) {
+        if (tenancy == null) {
+            return new Owned(event, event.metadata().tenant().orElse(null), false, null);
+        }
+        EventMetadata inner = unwrapped(event);
+        Optional<String> own = inner.tenant().or(event.metadata()::tenant);
+        try {
+            String tenant = own.isPresent() ? own.get() : tenancy.derive(inner);
+            return new Owned(WithTenant.of(event, tenant), tenant, own.isEmpty(), null);
+        } catch (TenantException e) {
+            return new Owned(event, null, false, e);
+        }
+    }
+
+    /** A structured CloudEvent may have been parked whole. */
+    private EventMetadata unwrapped(Envelope event) {
+        try {
+            return support.unwrap(event).metadata();
+        } catch (RuntimeException unreadable) {
+            return event.metadata(); // Its delivery fails with the cause.
+        }
+    }
+
+    /** Tries again to find the tenant of an event that had none. */
+    public Owned again(Owned owned) {
+        return owned.problem() == null ? owned : identify(owned.event());
+    }
+
+    /**
+     * Checks the tenant for one delivery. May block.
+     *
+     * @param local the store of an event of a local channel, or of its copy; null for a broker's message or its copy
+     */
+    public Route admit(Owned owned, @Nullable Tables local) {
+        Tables fallback = local == null ? byDefault : local;
+        if (tenancy == null) {
+            return new Route(owned, TenantScope.NONE, true, fallback, fallback, fallback);
+        }
+        String tenant = owned.tenant();
+        if (tenant == null) {
+            return refused(owned, requireNonNull(owned.problem()), fallback);
+        }
+        try {
+            Tables store = tablesOf(tenancy.admit(tenant));
+            if (severalStores) {
+                lastSeen.put(tenant, store);
+            }
+            return new Route(owned, tenancy.scope(tenant), true, store, local == null ? store : local, fallback);
+        } catch (TenantException e) {
+            lastSeen.remove(tenant);
+            return refused(owned, e, fallback);
+        }
+    }
+
+    private static Route refused(Owned owned, TenantException problem, Tables store) {
+        return new Route(owned, TenantScope.refusing(problem), false, store, store, store);
+    }
+}

@@ -1,0 +1,23 @@
+package org.eeoutbox.relay.delivery.route;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.eeoutbox.internal.consumer.Parking;
+
+/**
+ * What deliveries need of a store.
+ *
+ * @param available probes its database, and may block
+ * @param listed whether the application still has it
+ */
+public record Tables(String name, Supplier<Parking> parking, BooleanSupplier available, BooleanSupplier listed) {
+
+    public boolean is(Tables other) {
+        return name.equals(other.name);
+    }
+
+    /** Whether it is listed and available, so that a call's failure is the event's fault. May block. */
+    public boolean isUsable() {
+        return listed.getAsBoolean() && available.getAsBoolean();
+    }
+}

@@ -1,0 +1,141 @@
+package org.eeoutbox.relay.delivery.rules;
+
+import static org.eeoutbox.relay.delivery.rules.Action.Type.ACK;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.NACK;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.PARK;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.POSTPONE;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.QUARANTINE;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.RELEASE;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.REPEAT;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.RETRY;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.RETRY_FOR_EVER;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.SKIP;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.SUSPEND;
+import static org.eeoutbox.relay.delivery.rules.Action.Type.WAIT;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.delivery.rules.Action.Type;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.engine.Backoff;
+
+/**
+ * The table that turns a verdict into an action. Every reason to call a consumer again is one of its rows, for retries in memory
+ * and in the database alike. A pure function, apart from the jitter.
+ *
+ * @param policy that of the consumer
+ * @param jitter supplies numbers from 0 to 1
+ */
+record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSupplier jitter) {
+
+    private static final int CONFLICT_REPEATS = 5;
+
+    /** An event waits for a draining queue eight times, each twice as long: about a second in all. */
+    private static final int MAX_HOLDS = 8;
+
+    private static final Duration FIRST_HOLD = Duration.ofMillis(4);
+
+    /** Later events wait for a retry that may never end, so its delay stays short. */
+    private static final Duration ENDLESS_DELAY = Duration.ofSeconds(30);
+
+    Action decide(Verdict verdict, Tally tally) {
+        if (verdict instanceof Failure failure) {
+            return afterFailure(failure, tally);
+        }
+        if (verdict instanceof Verdict.Conflict conflict) {
+            return tally.repeats() < CONFLICT_REPEATS
+                    ? plain(REPEAT, tally)
+                    : afterFailure(conflict.otherwise(), tally);
+        }
+        if (verdict instanceof Verdict.LostConnection lost) {
+            return tally.repeats() == 0 ? plain(REPEAT, tally) : afterFailure(lost.otherwise(), tally);
+        }
+        if (verdict instanceof Verdict.NotCalled reason) {
+            return switch (reason) {
+                case QUEUE_DRAINS ->
+                    tally.holds() < MAX_HOLDS
+                            ? postpone(FIRST_HOLD.multipliedBy(1L << tally.holds()), tally)
+                            : plain(PARK, tally);
+                case QUEUE_IS_BLOCKED -> plain(PARK, tally);
+                case STILL_IN_BATCH -> postpone(Duration.ofSeconds(1), tally);
+                case STORE_FOUND -> postpone(Duration.ZERO, tally);
+            };
+        }
+        return plain(verdict instanceof Verdict.Done ? ACK : RELEASE, tally);
+    }
+
+    private Action afterFailure(Failure failure, Tally tally) {
+        if (parks() && failure.kind() != Verdict.Kind.OUTAGE) {
+            return free(PARK, Duration.ZERO, failure, tally);
+        }
+        return switch (failure.kind()) {
+            case OUTAGE -> suspend(failure, tally);
+            case WAIT -> free(WAIT, failure.delay(), failure, tally);
+            // Quarantine keeps a row. A message could be skipped or nacked, and so be lost for its tenant.
+            case NO_TENANT -> source == Source.BROKER ? suspend(failure, tally) : useAttempt(failure, tally);
+            case FAILED, PERMANENT -> useAttempt(failure, tally);
+        };
+    }
+
+    private Action useAttempt(Failure failure, Tally tally) {
+        boolean permanent = failure.kind() == Verdict.Kind.PERMANENT;
+        int attempts = tally.attempts() + 1;
+        Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
+        boolean capped = afterLastAttempt() == RETRY_FOR_EVER && !policy.ownDelays();
+        Duration delay = type == RETRY || type == RETRY_FOR_EVER
+                ? backOff(permanent ? Integer.MAX_VALUE : attempts, capped)
+                : Duration.ZERO;
+        return new Action(type, delay, attempts, Optional.of(failure));
+    }
+
+    private Type afterLastAttempt() {
+        if (source != Source.BROKER) {
+            return QUARANTINE;
+        }
+        return switch (onFailure) {
+            case SKIP -> SKIP;
+            case NACK -> NACK;
+            case RETRY, PARK -> RETRY_FOR_EVER;
+        };
+    }
+
+    /** Whether an ordinary failure of the next call would quarantine, skip or nack the event. */
+    boolean isLastAttempt(Tally tally) {
+        return !parks()
+                && afterLastAttempt() != RETRY_FOR_EVER
+                && tally.attempts() + 1 >= policy.attempts().maxAttempts();
+    }
+
+    private boolean parks() {
+        return onFailure == OnFailure.PARK && source != Source.PARKED_COPY;
+    }
+
+    private Action suspend(Failure failure, Tally tally) {
+        return free(SUSPEND, backOff(tally.failures() + 1, /* capped= */ true), failure, tally);
+    }
+
+    private Duration backOff(int failures, boolean capped) {
+        long longest = policy.attempts().maxDelay().toNanos();
+        Backoff backoff = new Backoff(
+                policy.attempts().minDelay().toNanos(),
+                capped ? Math.min(longest, ENDLESS_DELAY.toNanos()) : longest,
+                jitter);
+        return Duration.ofNanos(backoff.after(failures));
+    }
+
+    /** A failure that uses no attempt. */
+    private static Action free(Type type, Duration delay, Failure failure, Tally tally) {
+        return new Action(type, delay, tally.attempts(), Optional.of(failure));
+    }
+
+    private static Action postpone(Duration delay, Tally tally) {
+        return new Action(POSTPONE, delay, tally.attempts(), Optional.empty());
+    }
+
+    private static Action plain(Type type, Tally tally) {
+        return new Action(type, Duration.ZERO, tally.attempts(), Optional.empty());
+    }
+}

@@ -1,0 +1,20 @@
+package org.eeoutbox.relay.delivery.rules;
+
+/**
+ * What has happened so far between one consumer and one event.
+ *
+ * @param attempts the failures that were the event's fault
+ * @param failures all failures, which the back-off during an outage follows
+ * @param repeats the calls that were repeated at once since the last failure
+ * @param holds how often the event has waited for its aggregate's parked events to drain
+ */
+record Tally(int attempts, int failures, int repeats, int holds) {
+
+    Tally after(Verdict verdict, Action action) {
+        return new Tally(
+                action.attempts(),
+                failures + (action.failure().isPresent() ? 1 : 0),
+                action.is(Action.Type.REPEAT) ? repeats + 1 : 0,
+                holds + (verdict == Verdict.NotCalled.QUEUE_DRAINS ? 1 : 0));
+    }
+}

@@ -1,0 +1,61 @@
+package org.eeoutbox.relay.delivery.rules;
+
+import java.time.Duration;
+
+/** How one consumer's turn at an event has ended. It is made once, and only {@link Rules} decides what follows from it. */
+public sealed interface Verdict {
+
+    Verdict DONE = new Done();
+    Verdict ABANDONED = new Abandoned();
+
+    /** The consumer needs nothing more of the event. */
+    record Done() implements Verdict {}
+
+    /** The event is no longer this thread's: an operator, a rebalance, a stop or the watchdog has taken it. */
+    record Abandoned() implements Verdict {}
+
+    /** The consumer was not called, and nothing has failed. */
+    enum NotCalled implements Verdict {
+        /** The aggregate has a few parked events, which the relay is delivering right now. */
+        QUEUE_DRAINS,
+        /** The aggregate has parked events that will not be delivered soon. */
+        QUEUE_IS_BLOCKED,
+        /** The event's call from an aborted batch has not returned yet. */
+        STILL_IN_BATCH,
+        /** The store of the event's tenant has only now become known, and the scheduler may be holding its events back. */
+        STORE_FOUND
+    }
+
+    /** The call has lost a deadlock, which a batch may have caused. If that keeps happening, it is an ordinary failure. */
+    record Conflict(Failure otherwise) implements Verdict {}
+
+    /** The call has lost a connection, yet our database responds. Either that has just come back, or another one is down. */
+    record LostConnection(Failure otherwise) implements Verdict {}
+
+    /**
+     * The call has failed.
+     *
+     * @param where the method that has failed, or else the consumer or the channel
+     * @param delay the wait that the consumer has asked for; zero for the other kinds
+     */
+    record Failure(Kind kind, String where, Throwable cause, Duration delay) implements Verdict {
+
+        public Failure(Kind kind, String where, Throwable cause) {
+            this(kind, where, cause, Duration.ZERO);
+        }
+    }
+
+    /** If several consumers of one event fail, operators see the failure whose kind comes first here. */
+    enum Kind {
+        /** Our database or the schema registry is unavailable, a disk is full, or the application is stopping. */
+        OUTAGE,
+        /** The consumer says that no retry can succeed. */
+        PERMANENT,
+        /** Any other exception, a nack or a timeout. */
+        FAILED,
+        /** The event's tenant is missing or unknown, or cannot be entered. */
+        NO_TENANT,
+        /** The consumer has asked to be called later. */
+        WAIT
+    }
+}

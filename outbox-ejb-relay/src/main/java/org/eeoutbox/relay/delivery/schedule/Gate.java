@@ -1,0 +1,18 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+/** Tells a scheduler whether a job may start. Its methods run under the scheduler's lock, and must not block. */
+@FunctionalInterface
+public interface Gate {
+
+    /** Lets every job start. */
+    Gate OPEN = (task, source) -> true;
+
+    /** A job that may not start takes no thread and no capacity, until {@link Scheduler.Source#askGateAgain} is called. */
+    boolean mayStart(Job.Task task, Scheduler.Source source);
+
+    /** A run has outlasted {@code slow-after}. */
+    default void becameSlow(Job.Task task) {}
+
+    /** A run has ended. */
+    default void ended(Job.Task task, boolean wasSlow) {}
+}

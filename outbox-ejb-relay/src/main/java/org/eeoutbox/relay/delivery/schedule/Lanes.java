@@ -1,0 +1,124 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The order of a scheduler's jobs: only the first of each lane can run, and those run in the order in which they became ready. Not thread-safe. */
+final class Lanes {
+
+    private final Map<Object, Queue<Job>> lanes = new HashMap<>();
+    private final Queue<Job> ready = new ArrayDeque<>();
+    private final Queue<Job> delayed = new PriorityQueue<>((one, other) -> Long.signum(one.dueAt - other.dueAt));
+    private final List<Job> held = new ArrayList<>();
+    private final Consumer<Job> onReady;
+
+    Lanes(Consumer<Job> onReady) {
+        this.onReady = onReady;
+    }
+
+    boolean has(Object lane) {
+        return lanes.containsKey(lane);
+    }
+
+    void add(Job job) {
+        Queue<Job> lane = lanes.computeIfAbsent(job.lane, key -> new ArrayDeque<>(1));
+        lane.add(job);
+        if (lane.size() == 1) {
+            makeReady(job);
+        }
+    }
+
+    @Nullable
+    Job poll() {
+        return ready.poll();
+    }
+
+    /** The first ready job that can join the batch of another. */
+    @Nullable
+    Job pollBatchable(Job first) {
+        for (Iterator<Job> jobs = ready.iterator(); jobs.hasNext(); ) {
+            Job job = jobs.next();
+            if (job.batchable(1) > 0 && job.canShareBatchWith(first)) {
+                jobs.remove();
+                return job;
+            }
+        }
+        return null;
+    }
+
+    int ready() {
+        return ready.size();
+    }
+
+    /** The jobs of a lane, from its first. */
+    Iterable<Job> of(Job first) {
+        return requireNonNull(lanes.get(first.lane));
+    }
+
+    /** Lets the next job of the lane run. */
+    void finish(Job job) {
+        finish(job, 1);
+    }
+
+    /** Removes so many of a lane's jobs, or none, and lets the next run. */
+    void finish(Job first, int jobs) {
+        Queue<Job> lane = requireNonNull(lanes.get(first.lane));
+        for (int i = 0; i < jobs; i++) {
+            lane.remove();
+        }
+        if (lane.isEmpty()) {
+            lanes.remove(first.lane);
+        } else {
+            makeReady(lane.element());
+        }
+    }
+
+    void delay(Job job, long until) {
+        job.dueAt = until;
+        delayed.add(job);
+    }
+
+    /** Makes the due jobs ready, and returns the nanoseconds until the next is due. */
+    long advance(long now) {
+        while (!delayed.isEmpty() && delayed.element().dueAt - now <= 0) {
+            makeReady(delayed.remove());
+        }
+        return delayed.isEmpty() ? Long.MAX_VALUE : delayed.element().dueAt - now;
+    }
+
+    /** Makes some delayed jobs ready before they are due. */
+    void advance(Predicate<Job> which) {
+        List<Job> early = delayed.stream().filter(which).toList();
+        delayed.removeIf(which);
+        early.forEach(this::makeReady);
+    }
+
+    /** Sets a job aside that was about to run. Its lane waits with it. */
+    void hold(Job job) {
+        held.add(job);
+    }
+
+    void releaseHeld(Predicate<Job> which) {
+        Map<Boolean, List<Job>> released = held.stream().collect(Collectors.partitioningBy(which));
+        held.clear();
+        held.addAll(requireNonNull(released.get(false)));
+        requireNonNull(released.get(true)).forEach(this::makeReady);
+    }
+
+    void makeReady(Job job) {
+        ready.add(job);
+        onReady.accept(job);
+    }
+}

@@ -1,0 +1,161 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.delivery.schedule.Batcher.Batch.Phase;
+import org.jspecify.annotations.Nullable;
+
+/** One execution of a job or a batch on one thread, and the clock of its current call. Guarded by the scheduler's lock. */
+final class Run {
+
+    /** How long an interrupted call gets to return before its event goes on without it. */
+    private static final long ABANDON_NANOS = 1_000_000_000;
+
+    /** Of a batch, the first. */
+    final Job job;
+
+    final @Nullable Group group;
+    final Thread thread;
+
+    /** One of its jobs was cancelled. */
+    boolean cancelled;
+
+    /** Another thread has been told to roll back its batch. */
+    boolean aborting;
+
+    /** One of its calls has been slow, so its thread no longer counts towards the concurrency. */
+    boolean slow;
+
+    /** Its jobs have gone to other threads, so its own result no longer counts. */
+    boolean abandoned;
+
+    private @Nullable Call call;
+    private final long takenAt;
+    private int calls;
+    private long startedAt;
+    private boolean interrupted;
+    private long interruptedAt;
+
+    Run(Job job, Thread thread, long now) {
+        this(job, null, thread, now);
+    }
+
+    Run(Job job, @Nullable Group group, Thread thread, long now) {
+        this.takenAt = now;
+        this.startedAt = now;
+        this.job = job;
+        this.group = group;
+        this.thread = thread;
+    }
+
+    Job.Task task() {
+        return group == null ? job.task : group.batch();
+    }
+
+    boolean has(Job other) {
+        return group == null ? job.equals(other) : group.has(other);
+    }
+
+    /** The jobs that it has taken from the ready ones. */
+    List<Job> heads() {
+        return group == null ? List.of(job) : group.heads();
+    }
+
+    private Phase phase() {
+        return group == null ? Phase.CALLING : group.batch().phase();
+    }
+
+    /** Whether it is a batch that has held its events for so long. A commit gets that time again, and what follows has no limit. */
+    boolean isOverdue(Duration limit, long now) {
+        return group != null
+                && switch (phase()) {
+                    case CALLING -> now - takenAt >= limit.toNanos();
+                    case COMMITTING -> exceeds(limit, now);
+                    case COMMITTED -> false;
+                };
+    }
+
+    /** After a batch's commit, the callbacks of all its calls run in turn, and each would have had the timeout to itself. */
+    boolean hasTimedOut(Duration timeout, long now) {
+        return exceeds(phase() == Phase.COMMITTED ? timeout.multipliedBy(calls) : timeout, now);
+    }
+
+    /** Reports how long its events have taken, unless it has made no call. */
+    void reportTo(Batcher batcher, long now) {
+        batcher.observe(Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
+    }
+
+    void begin(Call begun, long now) {
+        call = begun;
+        calls++;
+        startedAt = now;
+        interrupted = false;
+    }
+
+    void end(long now) {
+        call = null;
+        startedAt = now;
+    }
+
+    Optional<Call> call() {
+        return Optional.ofNullable(call);
+    }
+
+    /** Whether the current call has taken so long, or else the work since the last call, which may wait for a lock or a connection. */
+    boolean exceeds(Duration limit, long now) {
+        return now - startedAt >= limit.toNanos();
+    }
+
+    Optional<SlowCall> describe(long now) {
+        return call().map(each -> new SlowCall(
+                each.channel(), each.consumer(), each.method(), each.eventId(), Duration.ofNanos(now - startedAt)));
+    }
+
+    /** Fails the current call, so that its transaction cannot commit, and interrupts it. Once for each call. */
+    void interrupt(String reason, long now) {
+        if (call != null && !interrupted) {
+            interrupted = true;
+            interruptedAt = now;
+            call.outcome()
+                    .fail(new CallTimeoutException(
+                            "The call of " + call.method() + " was interrupted: " + reason + "."));
+            thread.interrupt();
+        }
+    }
+
+    /** Whether the call has not returned a second after its interrupt, which a blocking socket read ignores. */
+    boolean ignoresInterrupt(long now) {
+        return call != null && interrupted && !abandoned && now - interruptedAt >= ABANDON_NANOS;
+    }
+
+    /** Whether this is a timed-out call of the same method with the same event, which must not be overtaken. */
+    boolean isStuckIn(Call other) {
+        return abandoned
+                && (group != null || !job.cancelled)
+                && phase() == Phase.CALLING
+                && call != null
+                && call.method().equals(other.method())
+                && call.eventId().equals(other.eventId())
+                && Objects.deepEquals(call.event().payload(), other.event().payload());
+    }
+
+    /** Where the thread is: its innermost frame, and that of the consumer's method. */
+    String location() {
+        StackTraceElement[] frames = thread.getStackTrace();
+        String method = call().map(Call::method).orElse("");
+        return Stream.concat(
+                        Stream.of(frames).limit(1),
+                        Stream.of(frames)
+                                .filter(frame -> method.equals(frame.getClassName() + '.' + frame.getMethodName()))
+                                .limit(1))
+                .distinct()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", called from "));
+    }
+}

@@ -1,0 +1,440 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the jobs of one channel on managed threads: in order within a lane, and concurrently across lanes. One more thread ends
+ * the delays, starts spare threads and runs the {@link Watchdog}. Thread-safe.
+ */
+public final class Scheduler {
+
+    private static final long TICK_NANOS = 100_000_000;
+
+    /** What follows a task that has thrown, which is a defect or a lack of memory. */
+    private static final Job.Next AGAIN_SOON =
+            Job.Next.retryAfter(Duration.ofSeconds(1).toNanos());
+
+    /** A submitter of jobs. Each may keep all threads busy, and they take turns. */
+    public final class Source {
+
+        private final Batcher batching;
+        private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+        /** The number of its jobs that are ready, or running and not slow. */
+        private final AtomicInteger load = new AtomicInteger();
+
+        private Source(Batcher batching) {
+            this.batching = batching;
+        }
+
+        /** Adds a job behind the others of its lane. */
+        public Job submit(Object lane, Job.Task task) {
+            Job job = new Job(this, lane, task);
+            locked(() -> lanes.add(job));
+            return job;
+        }
+
+        /** Ends the wait of some of its jobs, for their delay or for the gate. The predicate runs under the lock. */
+        public void retryNow(Predicate<Job.Task> which) {
+            Predicate<Job> own = job -> job.source.equals(this) && which.test(job.task);
+            locked(() -> {
+                lanes.advance(own);
+                lanes.releaseHeld(own);
+            });
+        }
+
+        /** Has the gate asked again about all jobs that it has refused, also those of other sources. */
+        public void askGateAgain() {
+            locked(() -> lanes.releaseHeld(job -> true));
+        }
+
+        /** Whether a lane has jobs. */
+        public boolean isBusy(Object lane) {
+            return read(() -> lanes.has(lane));
+        }
+
+        /** How many more of its jobs could start now. */
+        public int capacity() {
+            // The load is read first, because a call that becomes slow gives up its thread before it leaves the load.
+            int busy = load.get();
+            return threads.usable() * batching.size() - busy;
+        }
+
+        /** The listener is run without the lock whenever the capacity may have grown. */
+        public void onCapacity(Runnable listener) {
+            listeners.add(listener);
+        }
+
+        public void remove(Runnable listener) {
+            listeners.remove(listener);
+        }
+    }
+
+    private final ConsumerSettings settings;
+    private final Batcher batcher;
+    private final Gate gate;
+    private final LongSupplier clock;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition work = lock.newCondition();
+    private final Condition watch = lock.newCondition();
+    private final Lanes lanes = new Lanes(this::onReady);
+    private final List<Source> sources = new CopyOnWriteArrayList<>();
+    private final Set<Run> runs = new HashSet<>();
+    private final CallThreads threads;
+    private final Watchdog watchdog;
+    private final Thread supervisor;
+    private final LogLimiter limiter;
+
+    private boolean supervisorIsIdle;
+    private boolean capacityGrew;
+    private boolean stopped;
+
+    public Scheduler(
+            ConsumerSettings settings, CallThreads threads, LongSupplier nanoClock, Batcher batcher, Gate gate) {
+        this.settings = settings;
+        this.threads = threads;
+        this.clock = nanoClock;
+        this.batcher = batcher;
+        this.gate = gate;
+        this.limiter = new LogLimiter(nanoClock);
+        this.watchdog = new Watchdog(this, settings, threads, limiter);
+        this.supervisor = threads.aside(this::supervise);
+    }
+
+    /** A source whose capacity is one job for each thread. */
+    public Source newSource() {
+        return add(new Source(Batcher.NONE));
+    }
+
+    /** A source whose capacity is one batch for each thread. */
+    public Source newBatchSource() {
+        return add(new Source(batcher));
+    }
+
+    private Source add(Source source) {
+        sources.add(source);
+        return source;
+    }
+
+    /** Before this, jobs wait and there is no capacity. */
+    public void start() {
+        supervisor.start();
+    }
+
+    private void onReady(Job job) {
+        job.source.load.incrementAndGet();
+        work.signal();
+    }
+
+    private void unload(Run run) {
+        run.heads().forEach(job -> job.source.load.decrementAndGet());
+    }
+
+    /** Interrupts the job's call, and lets it begin no other. */
+    public void cancel(Job job) {
+        locked(() -> {
+            job.cancelled = true;
+            runs.stream().filter(run -> run.has(job)).forEach(run -> {
+                run.cancelled = true;
+                run.interrupt("its event was discarded, repaired or taken by another node", clock.getAsLong());
+            });
+        });
+    }
+
+    /** The job's current call, if it is in one. */
+    public Optional<SlowCall> progress(Job job) {
+        return describe(run -> run.has(job)).stream().findFirst();
+    }
+
+    /** The calls that have outlasted {@code slow-after}. */
+    public List<SlowCall> slowCalls() {
+        return describe(run -> run.exceeds(settings.slowAfter(), clock.getAsLong()));
+    }
+
+    private List<SlowCall> describe(Predicate<Run> which) {
+        return read(() -> runs.stream()
+                .filter(which)
+                .flatMap(run -> run.describe(clock.getAsLong()).stream())
+                .toList());
+    }
+
+    private void serve(Executor context) {
+        try {
+            for (Run run = take(); run != null; run = take()) {
+                execute(run, context);
+            }
+        } finally {
+            locked(() -> {
+                threads.end(context);
+                watch.signal();
+            });
+        }
+    }
+
+    /** Null if this thread is to end. */
+    private @Nullable Run take() {
+        lock.lock();
+        try {
+            while (!stopped && !threads.areTooMany()) {
+                Job job = nextJob();
+                if (job != null) {
+                    int idle = Math.max(0, threads.count() - runs.size() - 1);
+                    Group group = Group.gather(job, lanes, batcher, idle);
+                    job.tried = true;
+                    Run run = new Run(job, group, Thread.currentThread(), clock.getAsLong());
+                    runs.add(run);
+                    if (job.task.needsSpareThread()) {
+                        replace(run);
+                    }
+                    if (supervisorIsIdle || run.slow) {
+                        watch.signal();
+                    }
+                    return run;
+                }
+                work.awaitUninterruptibly();
+            }
+            threads.leave();
+            work.signal();
+            return null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Sets aside the jobs that the gate refuses. The supervisor announces the capacity that they free. */
+    private @Nullable Job nextJob() {
+        Job job = lanes.poll();
+        while (job != null && !gate.mayStart(job.task, job.source)) {
+            lanes.hold(job);
+            job.source.load.decrementAndGet();
+            capacityGrew = true;
+            watch.signal();
+            job = lanes.poll();
+        }
+        return job;
+    }
+
+    /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
+    private void execute(Run run, Executor context) {
+        Execution execution = new Execution(run);
+        try {
+            Thread.interrupted();
+            context.execute(execution);
+        } catch (Throwable e) { // Also a checked exception that a container throws undeclared.
+            unexpected(e);
+        }
+        locked(() -> release(run, execution.next));
+        Runnable finish = execution.next.finish();
+        if (finish != null && !run.abandoned) {
+            finish.run();
+        }
+        announceCapacity();
+    }
+
+    /** Runs a task, and keeps its run up to date with its calls. */
+    private final class Execution implements Runnable, Watch {
+        private final Run run;
+        private Job.Next next = AGAIN_SOON;
+
+        Execution(Run run) {
+            this.run = run;
+        }
+
+        @Override
+        public void run() {
+            next = run.task().run(this);
+        }
+
+        @Override
+        public Admission begin(Call call) {
+            return read(() -> {
+                long now = clock.getAsLong();
+                Admission admission = stopped ? Admission.WITHDRAWN : watchdog.admit(run, call, runs, now);
+                if (admission == Admission.GRANTED) {
+                    run.begin(call, now);
+                }
+                return admission;
+            });
+        }
+
+        @Override
+        public boolean end() {
+            boolean stillOurs = read(() -> {
+                run.end(clock.getAsLong());
+                return !run.abandoned && !run.cancelled;
+            });
+            Thread.interrupted();
+            return stillOurs;
+        }
+    }
+
+    private void unexpected(Throwable cause) {
+        ConsumerLog.UNEXPECTED.limited(limiter, "", cause, settings.channel());
+    }
+
+    private void release(Run run, Job.Next next) {
+        runs.remove(run);
+        run.reportTo(batcher, clock.getAsLong());
+        gate.ended(run.job.task, run.slow);
+        if (run.slow) {
+            threads.addSlow(-1);
+        } else {
+            unload(run);
+        }
+        if (run.abandoned) {
+            return;
+        }
+        CompletionStage<?> laneFree = next.laneFree();
+        if (run.group != null) {
+            run.group.release(lanes);
+        } else if (laneFree != null) {
+            laneFree.thenRun(() -> locked(() -> lanes.finish(run.job)));
+        } else if (next.finish() != null) {
+            lanes.finish(run.job);
+        } else {
+            lanes.delay(run.job, clock.getAsLong() + next.retryNanos());
+            watch.signal();
+        }
+    }
+
+    private void announceCapacity() {
+        sources.forEach(source -> source.listeners.forEach(Runnable::run));
+    }
+
+    private void supervise() {
+        boolean changed = true;
+        while (true) {
+            lock.lock();
+            try {
+                if (stopped) {
+                    return;
+                }
+                long now = clock.getAsLong();
+                changed |= capacityGrew;
+                capacityGrew = false;
+                for (Run run : runs) {
+                    changed |= watchdog.inspect(run, now);
+                }
+                boolean complete = threads.fill(this::serve, this::unexpected);
+                long wait = lanes.advance(now);
+                if (!changed) {
+                    supervisorIsIdle = runs.isEmpty() && complete;
+                    watch.awaitNanos(supervisorIsIdle ? wait : Math.min(wait, TICK_NANOS));
+                }
+            } catch (InterruptedException e) {
+                // Only stop() ends this thread.
+            } finally {
+                supervisorIsIdle = false;
+                lock.unlock();
+            }
+            if (changed) {
+                announceCapacity();
+                changed = false;
+            }
+        }
+    }
+
+    /** Gives a run's place to a spare thread. */
+    void replace(Run run) {
+        run.slow = true;
+        threads.addSlow(1);
+        unload(run);
+        gate.becameSlow(run.job.task);
+    }
+
+    /** Hands the job of a call that hangs to another thread. */
+    void runElsewhere(Run run) {
+        run.abandoned = true;
+        lanes.makeReady(run.job);
+    }
+
+    /**
+     * The same for the jobs of a batch. They would only wait for its locks, so a new thread releases those first. If that cannot
+     * be done, the jobs stay with the batch.
+     */
+    void abort(Run run, Group group) {
+        if (run.aborting) {
+            return;
+        }
+        batcher.pause();
+        BooleanSupplier releaseLocks = group.batch().abort();
+        Runnable releaseJobs = () -> {
+            if (runs.contains(run)) {
+                run.abandoned = true;
+                group.release(lanes);
+            }
+        };
+        try {
+            threads.aside(() -> {
+                        if (releaseLocks.getAsBoolean()) {
+                            locked(releaseJobs);
+                        }
+                    })
+                    .start();
+            run.aborting = true;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            unexpected(e);
+        }
+    }
+
+    /** No further call begins. */
+    public void stop() {
+        locked(() -> {
+            stopped = true;
+            work.signalAll();
+            watch.signal();
+        });
+    }
+
+    /** Lets running calls finish until a {@link System#nanoTime()}, and then interrupts them. */
+    public void join(long deadline) {
+        List<Thread> remaining = read(threads::all);
+        try {
+            for (Thread thread : remaining) {
+                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        locked(() -> runs.forEach(run -> run.interrupt("the application is stopping", clock.getAsLong())));
+    }
+
+    private <T> T read(Supplier<T> query) {
+        lock.lock();
+        try {
+            return query.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void locked(Runnable action) {
+        lock.lock();
+        try {
+            action.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import java.util.Collection;
+import java.util.List;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+
+/**
+ * Watches how long the runs of one scheduler take. It gives a slow call's place to a spare thread, interrupts a call after its
+ * timeout, and takes the job from a call that ignores the interrupt. Guarded by the scheduler's lock.
+ *
+ * <p>It needs none of the scheduler's threads, since all of them may be blocked by the run that it has to end.
+ */
+final class Watchdog {
+
+    private final Scheduler scheduler;
+    private final ConsumerSettings settings;
+    private final CallThreads threads;
+    private final LogLimiter limiter;
+
+    Watchdog(Scheduler scheduler, ConsumerSettings settings, CallThreads threads, LogLimiter limiter) {
+        this.scheduler = scheduler;
+        this.settings = settings;
+        this.threads = threads;
+        this.limiter = limiter;
+    }
+
+    /** A call must not overtake its own earlier call, which is still running on another thread. */
+    Watch.Admission admit(Run run, Call call, Collection<Run> runs, long now) {
+        if (run.cancelled || run.job.cancelled || run.isOverdue(settings.slowAfter(), now)) {
+            return Watch.Admission.WITHDRAWN;
+        }
+        for (Run other : threads.slow() > 0 ? runs : List.<Run>of()) {
+            if (other.isStuckIn(call)) {
+                return other.group != null && !hasTimedOut(other, now)
+                        ? Watch.Admission.STILL_IN_BATCH
+                        : Watch.Admission.STILL_RUNNING;
+            }
+        }
+        return Watch.Admission.GRANTED;
+    }
+
+    private boolean hasTimedOut(Run run, long now) {
+        return settings.timeout().filter(limit -> run.hasTimedOut(limit, now)).isPresent();
+    }
+
+    /** Returns whether the run has become slow, which changes the scheduler's capacity. */
+    boolean inspect(Run run, long now) {
+        if (hasTimedOut(run, now)) {
+            run.interrupt(
+                    "it has exceeded '" + settings.key("timeout") + "' ("
+                            + settings.timeout().orElseThrow() + ")",
+                    now);
+        }
+        if (run.isOverdue(settings.slowAfter(), now)) {
+            run.interrupt("its batch has outlasted '" + settings.key("slow-after") + "'", now);
+        }
+        boolean stuck = run.ignoresInterrupt(now);
+        if (stuck && run.group != null) {
+            scheduler.abort(run, run.group);
+        } else if (stuck) {
+            Call call = run.call().orElseThrow();
+            run.job.task.timedOut(call, CallTimeoutException.stillRunning(call, settings));
+            scheduler.runElsewhere(run);
+        }
+        if (!stuck && !run.exceeds(settings.slowAfter(), now)) {
+            return false;
+        }
+        run.describe(now).ifPresent(call -> logSlow(call, run));
+        if (run.slow) {
+            return false;
+        }
+        scheduler.replace(run);
+        if (threads.areAllSlow()) {
+            ConsumerLog.NO_THREADS.limited(
+                    limiter, "", null, settings.channel(), threads.slow(), settings.key("timeout"));
+        }
+        return true;
+    }
+
+    private void logSlow(SlowCall call, Run run) {
+        ConsumerLog.SLOW.limited(
+                limiter,
+                call.method(),
+                () -> List.of(
+                        call.method(),
+                        call.elapsed().toSeconds(),
+                        call.eventId(),
+                        call.channel(),
+                        run.location(),
+                        settings.key("timeout")));
+    }
+}

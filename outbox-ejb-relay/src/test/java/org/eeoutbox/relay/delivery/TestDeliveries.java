@@ -1,0 +1,62 @@
+package org.eeoutbox.relay.delivery;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.RetryPolicies;
+import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Attempts;
+import org.eeoutbox.relay.delivery.rules.Source;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.schedule.Batcher;
+import org.eeoutbox.relay.delivery.schedule.CallThreads;
+import org.eeoutbox.relay.delivery.schedule.Gate;
+import org.eeoutbox.relay.delivery.schedule.Scheduler;
+import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.engine.RelayConfig;
+import org.eeoutbox.relay.engine.WorkerThreads;
+
+/** Schedulers and deliveries without an application. The only consumer is {@code billing}. */
+public final class TestDeliveries {
+
+    private TestDeliveries() {}
+
+    public static Scheduler scheduler(
+            ConsumerSettings settings, int concurrency, WorkerThreads threads, LongSupplier clock) {
+        return new Scheduler(
+                settings,
+                new CallThreads(concurrency, settings.spareThreads(), threads),
+                clock,
+                Batcher.NONE,
+                Gate.OPEN);
+    }
+
+    /** Two attempts, with the given delay between them. */
+    public static Attempts twoAttempts(Source source, OnFailure onFailure, Duration delay) {
+        RetryPolicy policy = RetryPolicy.of(new RelayConfig.Retry(2, delay, delay.multipliedBy(2)));
+        return new Attempts(source, onFailure, new RetryPolicies(policy, Map.of()), 0);
+    }
+
+    public static Verdict failure(Throwable cause) {
+        return new Failure(cause instanceof OutboxStoreException ? Kind.OUTAGE : Kind.FAILED, "shop.Billing.on", cause);
+    }
+
+    /** Applies the real rules to the verdicts of a stand-in for the consumer. */
+    public static Delivery of(Attempts attempts, Function<Watch, Verdict> consumer) {
+        return (watch, leftOut) -> {
+            if (leftOut.contains("billing")) {
+                return Map.of();
+            }
+            Action action = attempts.withoutParking("billing", consumer.apply(watch));
+            return action.is(Action.Type.ACK) ? Map.of() : Map.of("billing", action);
+        };
+    }
+}

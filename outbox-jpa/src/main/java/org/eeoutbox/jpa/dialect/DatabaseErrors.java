@@ -1,0 +1,64 @@
+package org.eeoutbox.jpa.dialect;
+
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientConnectionException;
+import java.util.List;
+import org.eeoutbox.internal.consumer.DatabaseError;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.spi.EventClasses;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies the errors of any database. A consumer may use others than the outbox's, so each dialect is asked whether it knows an
+ * error. The rest is classified by what the SQL standard and JDBC define.
+ */
+@NullMarked
+public final class DatabaseErrors {
+
+    private static final String SERIALIZATION_FAILURE = "40001";
+    private static final String READ_ONLY_TRANSACTION = "25006";
+    private static final String CONNECTION_CLASS = "08";
+    private static final List<Dialect> DIALECTS = Dialect.all();
+
+    private DatabaseErrors() {}
+
+    /** Looks at one exception, and not at its causes. */
+    public static DatabaseError classify(SQLException error) {
+        return DIALECTS.stream()
+                .flatMap(dialect -> dialect.classify(error).stream())
+                .findFirst()
+                .orElseGet(() -> byStandard(error));
+    }
+
+    /** Whether a transaction has failed over another one's locks or changes, so that its owner should run it again. */
+    public static boolean advisesRetry(Throwable failure) {
+        return SqlErrors.cause(failure)
+                .filter(error ->
+                        SERIALIZATION_FAILURE.equals(error.getSQLState()) || classify(error) == DatabaseError.CONFLICT)
+                .isPresent();
+    }
+
+    private static DatabaseError byStandard(SQLException error) {
+        String state = String.valueOf(error.getSQLState());
+        if (state.equals(SERIALIZATION_FAILURE)) {
+            return DatabaseError.CONFLICT;
+        }
+        boolean unavailable = state.startsWith(CONNECTION_CLASS)
+                || state.equals(READ_ONLY_TRANSACTION)
+                || error instanceof SQLTransientConnectionException
+                || error instanceof SQLNonTransientConnectionException
+                || error instanceof SQLRecoverableException
+                || isOfPool(error.getCause());
+        return unavailable ? DatabaseError.UNAVAILABLE : DatabaseError.OTHER;
+    }
+
+    /** The pools of Payara and WildFly wrap a {@code ResourceException}, a class that other servers may lack. */
+    private static boolean isOfPool(@Nullable Throwable cause) {
+        return cause != null
+                && EventClasses.hierarchy(cause.getClass()).stream()
+                        .anyMatch(type -> type.getName().equals("jakarta.resource.ResourceException"));
+    }
+}
