@@ -1,7 +1,5 @@
 package org.eeoutbox.cli;
 
-import org.eeoutbox.relay.engine.ConsumerNack;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -26,6 +25,7 @@ import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.relay.engine.ConsumerNack;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -122,7 +122,7 @@ final class ShopNode {
                     "Mailer.send",
                     new RetryAfterException("Too many requests", requestedWait),
                     ConsumerNack.Kind.WAIT,
- Optional.of(requestedWait)));
+                    Optional.of(requestedWait)));
         }
         if (event.message().payload().orElseThrow().length > maxBytes) {
             return CompletableFuture.failedFuture(new IllegalArgumentException("Record too large"));

@@ -81,7 +81,9 @@ final class LocalClaim implements Destination.Sends {
         void recordSuccessors(DeliveredAhead ahead) {
             for (Link link = successor; joinedSuccessors > 0 && link != null; link = link.successor) {
                 joinedSuccessors--;
-                ahead.put(link.row.event().id(), link.delivery().outstanding().orElseThrow().consumers());
+                ahead.put(
+                        link.row.event().id(),
+                        link.delivery().outstanding().orElseThrow().consumers());
             }
         }
 

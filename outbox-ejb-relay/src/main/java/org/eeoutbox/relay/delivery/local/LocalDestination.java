@@ -51,6 +51,7 @@ public final class LocalDestination implements Destination {
     private final DeliveredAhead ahead = new DeliveredAhead();
     private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
+    private final PoolShortage shortage = new PoolShortage(System::nanoTime);
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     /** The gate is that of the scheduler. */
@@ -149,6 +150,8 @@ public final class LocalDestination implements Destination {
 
     @Override
     public void poolExhausted() {
-        ConsumerLog.POOL_EXHAUSTED.limited(limiter, "", null, shared.channel());
+        if (shortage.recurs()) {
+            ConsumerLog.POOL_EXHAUSTED.limited(limiter, "", null, shared.channel());
+        }
     }
 }
