@@ -38,6 +38,13 @@ final class Application {
             </persistence>
             """;
 
+    /** Has an effect only in a unit that names it. */
+    private static final String UNCACHED_CONTRACTS = """
+            <entity-mappings xmlns="https://jakarta.ee/xml/ns/persistence/orm" version="3.0">
+              <entity class="org.eeoutbox.tests.ordinary.shop.Contract" cacheable="false"/>
+            </entity-mappings>
+            """;
+
     private static final String WEB = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
               <resource-ref>
@@ -68,6 +75,7 @@ final class Application {
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
                 .withFile("WEB-INF/web.xml", WEB.formatted(dataSource))
                 .withResource("META-INF/persistence.xml", UNIT.formatted(dataSource, cacheMode))
+                .withResource("META-INF/uncached-contracts.xml", UNCACHED_CONTRACTS)
                 .withResource(
                         "META-INF/microprofile-config.properties",
                         Stream.of(Channel.values())

@@ -5,12 +5,19 @@ import java.nio.file.Path;
 import java.util.List;
 import org.eeoutbox.lab.WildFly;
 
-/** WildFly, with every entity in Hibernate's second-level cache. */
+/**
+ * WildFly, with the entities in Hibernate's second-level cache. Contracts are left out, because Hibernate 6.6 does not update that
+ * cache after a forced increment, so that every later one fails.
+ */
 class SecondLevelCacheIT extends WildFlyIT {
     @Override
     Server startServer(Path directory, List<Application> applications) throws IOException {
         return Server.wildFly(
-                WildFly.in(directory), directory, applications, "<shared-cache-mode>ALL</shared-cache-mode>");
+                WildFly.in(directory),
+                directory,
+                applications,
+                "<mapping-file>META-INF/uncached-contracts.xml</mapping-file>"
+                        + "<shared-cache-mode>DISABLE_SELECTIVE</shared-cache-mode>");
     }
 
     @Override
