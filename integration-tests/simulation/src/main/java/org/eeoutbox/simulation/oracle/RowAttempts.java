@@ -97,9 +97,11 @@ record RowAttempts(Facts facts, Invocations invocations) {
         for (int i = earlier.size() - 1; i >= 0 && used < limit; i--) {
             Step failed = earlier.get(i);
             Step next = i + 1 < earlier.size() ? earlier.get(i + 1) : send;
+            // The send before it may still be running on another node.
+            long from = i == 0 ? 0 : Math.min(earlier.get(i - 1).end, failed.start);
             if (failed.result != Result.FAILED
                     || failed.end > next.start
-                    || facts.isRowDisturbed(failed, i == 0 ? 0 : earlier.get(i - 1).end, send.start)) {
+                    || facts.isRowDisturbed(failed, from, send.start)) {
                 break;
             }
             used += certainLimit(failed) == Integer.MAX_VALUE ? 0 : 1;
