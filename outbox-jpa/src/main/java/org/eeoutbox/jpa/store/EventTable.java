@@ -114,7 +114,8 @@ public final class EventTable {
 
         @Override
         public boolean isRetry() {
-            return attempts > 0 || Waiting.RETRY.equals(reason);
+            // A reservation overwrites the reason, which may have been that an operator has republished the event.
+            return attempts > 0 || Waiting.RETRY.equals(reason) || Waiting.RUNNING.equals(reason);
         }
 
         @Override

@@ -95,6 +95,19 @@ abstract class ReservationContract {
         assertSuccessorIsNext(call, start);
     }
 
+    @Test
+    void anEventWhoseReservationHasExpiredIsNoLongerUntried() throws SQLException {
+        Claimed call = reserved(Start.PENDING);
+        assertThat(call.isRetry()).isFalse();
+
+        expire();
+
+        assertThat(claimable())
+                .filteredOn(again -> id(again).equals(id(call)))
+                .singleElement()
+                .matches(Claimed::isRetry);
+    }
+
     @ParameterizedTest
     @EnumSource
     void aLateFailureCountsOneAttempt(Start start) throws SQLException {
