@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
+import jakarta.ejb.ApplicationException;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -23,6 +24,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public class BatchExtension implements Extension {
+
+    /** An EJB container passes it on without logging it or discarding the bean. */
+    @ApplicationException(rollback = true)
+    private static final class RepeatedAlone extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        RepeatedAlone(String reason) {
+            super("This call is part of a batch, and is repeated alone because " + reason + ".");
+        }
+    }
 
     private static final String OWN_CLASSES = EventRow.class.getPackageName() + '.';
 
@@ -63,8 +74,7 @@ public class BatchExtension implements Extension {
                         if (seesRollback) {
                             // Only this keeps the observer from being told of a failure that single delivery would not
                             // have.
-                            throw new IllegalStateException(
-                                    "This call is part of a batch, and is repeated alone because " + reason + ".");
+                            throw new RepeatedAlone(reason);
                         }
                     }));
         }

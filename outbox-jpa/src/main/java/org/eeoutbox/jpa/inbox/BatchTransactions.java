@@ -226,6 +226,7 @@ public class BatchTransactions {
                 throw cannotCommit();
             }
             em.flush();
+            context.flushed();
         }
 
         @Override

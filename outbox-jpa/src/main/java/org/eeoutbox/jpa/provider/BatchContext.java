@@ -18,6 +18,9 @@ public interface BatchContext {
      */
     Optional<String> difference();
 
+    /** Call it after each flush, which stands for the commit of a single call. */
+    default void flushed() {}
+
     /** Prepares the context of the current transaction, before the first call. */
     static BatchContext begin(EntityManager em) {
         Object session = em.getDelegate();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param work the transaction's {@code RepeatableWriteUnitOfWork}
  * @param cache the {@code IdentityMapAccessor} of the shared cache
  */
-record EclipseLinkBatch(Object work, Object cache, Method findInCache) implements BatchContext {
+record EclipseLinkBatch(Object work, Object cache, Method findInCache, Method lockedEntities) implements BatchContext {
 
     /**
      * EclipseLink asks this set whether a class must be read from the database, and iterates over it to invalidate classes at the
@@ -45,7 +45,21 @@ record EclipseLinkBatch(Object work, Object cache, Method findInCache) implement
         changed.setAccessible(true);
         changed.set(work, new ChangedClasses());
         Object cache = get(session, "getIdentityMapAccessor");
-        return new EclipseLinkBatch(work, cache, cache.getClass().getMethod("getFromIdentityMap", Object.class));
+        return new EclipseLinkBatch(
+                work,
+                cache,
+                cache.getClass().getMethod("getFromIdentityMap", Object.class),
+                type.getMethod("getOptimisticReadLockObjects"));
+    }
+
+    /** Until the commit, every flush treats a locked entity as changed, and runs its {@code @PreUpdate} callbacks again. */
+    @Override
+    public void flushed() {
+        try {
+            ((Map<?, ?>) lockedEntities.invoke(work)).clear();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot end the optimistic locks of a batch's call.", e);
+        }
     }
 
     /** A merge looks into the shared cache whatever the set says, and then writes only what differs from that stale copy. */

@@ -75,6 +75,7 @@ public final class BatchDelivery implements Batcher {
     @Override
     public void pause() {
         size.pause();
+        ConsumerLog.BATCH_ABORTED.limited(limiter, "", null, channel.name(), settings.key("batch-size"));
     }
 
     @Override

@@ -186,6 +186,21 @@ class BatchEqualityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"single", "batched"})
+    void aLockedEntitysListenerRunsOnceForEachCall(String channel) {
+        store(new Wallet());
+        FOUR.forEach(name -> SCRIPTS.put(name, books -> {
+            Wallet wallet = books.em().find(Wallet.class, "w", LockModeType.OPTIMISTIC_FORCE_INCREMENT);
+            wallet.total++;
+        }));
+
+        deliver(channel, FOUR);
+
+        assertThat(Effects.strings("SELECT total || ' ' || updates FROM Wallet"))
+                .containsExactly("4 4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"single", "batched"})
     void whatAnObserverChangesBeforeCompletionIsStored(String channel) {
         store(new Wallet());
         FOUR.forEach(name -> SCRIPTS.put(

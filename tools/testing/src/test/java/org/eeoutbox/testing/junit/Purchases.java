@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
+import jakarta.persistence.PreUpdate;
 import jakarta.persistence.Version;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,6 +36,13 @@ public final class Purchases {
 
         @Version
         int version;
+
+        int updates;
+
+        @PreUpdate
+        void count() {
+            updates++;
+        }
     }
 
     @Entity(name = "GiftWallet")
