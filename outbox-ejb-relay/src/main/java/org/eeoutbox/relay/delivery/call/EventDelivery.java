@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery.call;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +74,7 @@ final class EventDelivery implements Delivery, Affinity {
         if (storeWasUnknown && store() != null) {
             return Map.of(NO_CONSUMER, turns.after(NO_CONSUMER, Verdict.NotCalled.STORE_FOUND));
         }
-        for (String consumer : remaining) {
+        for (String consumer : List.copyOf(remaining)) {
             if (!leftOut.contains(consumer) && !unreported.containsKey(consumer)) {
                 Action action = serve(consumer, route, watch);
                 if (action.is(Action.Type.RELEASE)) {

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
-import org.eeoutbox.relay.delivery.rules.Action.Type;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.engine.Backoff;
 
@@ -83,7 +82,7 @@ record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSuppl
     private Action useAttempt(Failure failure, Tally tally) {
         boolean permanent = failure.kind() == Verdict.Kind.PERMANENT;
         int attempts = tally.attempts() + 1;
-        Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
+        Action.Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
         boolean capped = afterLastAttempt() == RETRY_FOR_EVER && !policy.ownDelays();
         Duration delay = type == RETRY || type == RETRY_FOR_EVER
                 ? backOff(permanent ? Integer.MAX_VALUE : attempts, capped)
@@ -91,7 +90,7 @@ record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSuppl
         return new Action(type, delay, attempts, Optional.of(failure));
     }
 
-    private Type afterLastAttempt() {
+    private Action.Type afterLastAttempt() {
         if (source != Source.BROKER) {
             return QUARANTINE;
         }
@@ -127,7 +126,7 @@ record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSuppl
     }
 
     /** A failure that uses no attempt. */
-    private static Action free(Type type, Duration delay, Failure failure, Tally tally) {
+    private static Action free(Action.Type type, Duration delay, Failure failure, Tally tally) {
         return new Action(type, delay, tally.attempts(), Optional.of(failure));
     }
 
@@ -135,7 +134,7 @@ record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSuppl
         return new Action(POSTPONE, delay, tally.attempts(), Optional.empty());
     }
 
-    private static Action plain(Type type, Tally tally) {
+    private static Action plain(Action.Type type, Tally tally) {
         return new Action(type, Duration.ZERO, tally.attempts(), Optional.empty());
     }
 }

@@ -7,9 +7,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -19,14 +22,19 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.ManualDelivery;
-import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.relay.engine.ConsumerNack;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.Upcaster;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
@@ -100,6 +108,25 @@ class ConsumerMistakesIT {
         return new ManualDelivery(dispatcher, () -> null, false).received(channel, event);
     }
 
+    private record Row(OutboxEvent event, int attempts, Optional<RowFault> fault) implements Claimed {}
+
+    /** Delivers the same content from a row. */
+    private static ConsumerNack nackOfLocal(Dispatcher dispatcher, Envelope content) {
+        EventMetadata metadata = content.metadata();
+        OutboxMessage message = OutboxMessage.about("order", "1")
+                .channel("orders")
+                .type(metadata.type())
+                .version(metadata.version())
+                .contentType(metadata.attribute("datacontenttype").orElseThrow())
+                .payload((byte[]) content.payload())
+                .build();
+        OutboxEvent event = new OutboxEvent(
+                UUID.randomUUID(), message, OptionalLong.empty(), OptionalLong.empty(), Instant.EPOCH, 0, 1);
+        return new ManualDelivery(dispatcher, () -> null, false)
+                .claimed(new Row(event, 0, Optional.empty()), "/shop")
+                .orElseThrow();
+    }
+
     @AfterEach
     void stop() {
         LOGGER.setFilter(null);
@@ -142,9 +169,8 @@ class ConsumerMistakesIT {
                             assertThat(Throwables.getStackTrace(failure))
                                     .contains(kept)
                                     .doesNotContain("s3cret");
-                            assertThat(RedactedException.original(failure) instanceof OutboxStoreException)
-                                    .as("whether it can still be classified as an outage")
-                                    .isEqualTo(kept.contains("08006"));
+                            assertThat(nackOfLocal(dispatcher, event).trouble(Trouble.UNKNOWN))
+                                    .isEqualTo(kept.contains("08006") ? Trouble.CHANNEL : Trouble.EVENT);
                         }));
         assertThat(String.join("", log)).contains("OUTBOX-323").doesNotContain("s3cret");
 
