@@ -2,11 +2,12 @@ package org.eeoutbox;
 
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.jspecify.annotations.NullMarked;
 
 /** An event's metadata as one call sees it. */
 @NullMarked
-record AttemptMetadata(EventMetadata event, int attempt, boolean isLastAttempt) implements EventMetadata {
+record AttemptMetadata(EventMetadata event, int attempt, boolean isLastAttempt) implements BrokerRecord {
 
     AttemptMetadata {
         if (attempt < 1) {
@@ -32,5 +33,10 @@ record AttemptMetadata(EventMetadata event, int attempt, boolean isLastAttempt) 
     @Override
     public Map<String, String> headers() {
         return event.headers();
+    }
+
+    @Override
+    public Map<String, String> details() {
+        return BrokerRecord.detailsOf(event);
     }
 }

@@ -1,17 +1,23 @@
 package org.eeoutbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.Timestamps;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The CloudEvents attributes and the headers of a delivered event, whatever its transport. An optional parameter of a
- * typed consumer:
+ * The CloudEvents attributes and the headers of a delivered event, whatever its transport, and the key and place of its
+ * Kafka record. An optional parameter of a typed consumer:
  *
  * <pre>{@code
  * @Incoming("orders")
@@ -94,7 +100,7 @@ public interface EventMetadata {
      * Identifies the event.
      *
      * @return the same id at every delivery
-     * @throws OutboxMessageException if the message is no CloudEvent
+     * @throws OutboxMessageException if the message is no CloudEvent, and its channel names no header for this
      */
     default String id() {
         return required("id");
@@ -104,7 +110,7 @@ public interface EventMetadata {
      * Names the kind of event.
      *
      * @return a name such as {@code order.placed}
-     * @throws OutboxMessageException if the message is no CloudEvent
+     * @throws OutboxMessageException if the message is no CloudEvent, and its channel names no header for this
      */
     default String type() {
         return required("type");
@@ -153,6 +159,67 @@ public interface EventMetadata {
     }
 
     /**
+     * Reads the key of the event's Kafka record, also after parking. For a tombstone, it says what to delete.
+     *
+     * @return the key as UTF-8 text, or in Base64 if it is none; with a {@code key.deserializer}, its result as text. Empty if
+     *     the record has no key, or the event has not come from Kafka.
+     */
+    default Optional<String> key() {
+        return Optional.empty();
+    }
+
+    /**
+     * Reads a key that is not text, such as a number or an Avro record. The connector must deliver keys as bytes.
+     *
+     * @return a new array; empty if {@link #key} is
+     */
+    default Optional<byte[]> keyBytes() {
+        return key().map(key -> key.getBytes(UTF_8));
+    }
+
+    /**
+     * Names the topic from which the event was received, also after parking.
+     *
+     * @return empty if it has not come from Kafka
+     */
+    default Optional<String> topic() {
+        return Optional.empty();
+    }
+
+    /**
+     * Names the partition from which the event was received, also after parking.
+     *
+     * @return empty if it has not come from Kafka
+     */
+    default OptionalInt partition() {
+        return OptionalInt.empty();
+    }
+
+    /**
+     * Reads the offset of the event's record, also after parking. A producer's duplicate has another one.
+     *
+     * @return empty if it has not come from Kafka
+     */
+    default OptionalLong offset() {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Describes the same event as a Kafka record, for example to call a consumer in a test.
+     *
+     * @param topic the result of {@link #topic}
+     * @param partition the result of {@link #partition}
+     * @param offset the result of {@link #offset}
+     * @param key the result of {@link #key}; {@code null} for none
+     * @return an immutable copy
+     */
+    default EventMetadata withRecord(String topic, int partition, long offset, @Nullable String key) {
+        RecordMetadata record =
+                RecordMetadata.ofKafka(new RecordMetadata.Place(topic, partition, offset, -1), key, List.of());
+        return new RecordMetadata(attributes(), headers(), record.details()).withAttempt(attempt(), isLastAttempt());
+    }
+
+    /**
      * Counts the attempts at this event, including the current one. Outages and requested waits use none. With
      * {@code on-failure=park}, the call that parks the event does not count either, so the copy's first call is attempt 1 again.
      *
@@ -188,6 +255,7 @@ public interface EventMetadata {
     private String required(String name) {
         return attribute(name)
                 .orElseThrow(() -> new OutboxMessageException("The message has no CloudEvents attribute '" + name
-                        + "'. Its producer must send it (on Kafka: ce_" + name + ")."));
+                        + "'. Its producer must send it (on Kafka: ce_" + name + "), or 'outbox.consumer.<channel>."
+                        + name + "-header' must name the header that holds it."));
     }
 }

@@ -23,7 +23,7 @@ public final class KnownKeys {
     private static final Pattern OF_CONSUMER = Pattern.compile(
             "outbox\\.(inbox\\..+\\.(order|aborted-transaction)|consumer\\..+\\.(unknown-types|on-failure"
                     + "|attempts\\.(max|min-delay|max-delay)|permanent-failures|retry-after|aborted-transaction"
-                    + "|concurrency|batch-size|slow-after|spare-threads|timeout))");
+                    + "|concurrency|batch-size|slow-after|spare-threads|timeout|id-header|type-header|connect-json))");
 
     /** What Kubernetes sets for a service whose name begins like our keys. */
     private static final Pattern OF_KUBERNETES =
@@ -38,6 +38,7 @@ public final class KnownKeys {
             Pattern.compile("OUTBOX_(CHANNEL_.+_(FORMAT|MAX_RATE|ON_QUARANTINE|ROLLOUT)|INBOX_.+_ORDER"
                     + "|(INBOX|CONSUMER)_.+_ABORTED_TRANSACTION"
                     + "|CONSUMER_.+_(ATTEMPTS_(MAX|MIN_DELAY|MAX_DELAY)|PERMANENT_FAILURES|RETRY_AFTER|BATCH_SIZE)"
+                    + "|CONSUMER_.+_(ID_HEADER|TYPE_HEADER|CONNECT_JSON)"
                     + "|CONSUMER_.+_(UNKNOWN_TYPES|ON_FAILURE|CONCURRENCY|SLOW_AFTER|SPARE_THREADS|TIMEOUT))");
 
     private static final List<String> KEYS = List.of(
@@ -65,12 +66,15 @@ public final class KnownKeys {
             "outbox.consumer.<channel>.attempts.min-delay",
             "outbox.consumer.<channel>.batch-size",
             "outbox.consumer.<channel>.concurrency",
+            "outbox.consumer.<channel>.connect-json",
+            "outbox.consumer.<channel>.id-header",
             "outbox.consumer.<channel>.on-failure",
             "outbox.consumer.<channel>.permanent-failures",
             "outbox.consumer.<channel>.retry-after",
             "outbox.consumer.<channel>.slow-after",
             "outbox.consumer.<channel>.spare-threads",
             "outbox.consumer.<channel>.timeout",
+            "outbox.consumer.<channel>.type-header",
             "outbox.consumer.<channel>.unknown-types",
             Channels.DEFAULT_CHANNEL_KEY,
             "outbox.external.publication",

@@ -17,10 +17,12 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.HeaderValues;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of a JMS message that other threads can read. The inbox unwraps it as {@link EventMetadata}. */
-final class ReceivedMessage implements Message<Object>, EventMetadata {
+/** A copy of a JMS message that other threads can read. */
+final class ReceivedMessage implements Message<Object>, EventMetadata, Envelope.Carrier {
 
     private final Map<String, String> properties = new HashMap<>();
     private final @Nullable Object payload;
@@ -74,6 +76,11 @@ final class ReceivedMessage implements Message<Object>, EventMetadata {
     }
 
     @Override
+    public Envelope envelope() {
+        return new Envelope(this, payload);
+    }
+
+    @Override
     public Supplier<CompletionStage<Void>> getAck() {
         return () -> respond(true);
     }
@@ -90,13 +97,8 @@ final class ReceivedMessage implements Message<Object>, EventMetadata {
 
     @Override
     public Map<String, String> attributes() {
-        Map<String, String> attributes = new HashMap<>();
-        prefix().ifPresent(prefix -> properties.forEach((name, value) -> {
-            if (name.startsWith(prefix)) {
-                attributes.put(name.substring(prefix.length()), value);
-            }
-        }));
-        return attributes;
+        return prefix().map(prefix -> RecordMetadata.attributesIn(properties, prefix))
+                .orElse(Map.of());
     }
 
     /** The other prefixes are those of events that reached the broker over AMQP. */

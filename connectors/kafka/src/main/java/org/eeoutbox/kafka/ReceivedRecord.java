@@ -1,17 +1,23 @@
 package org.eeoutbox.kafka;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Header;
+import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 import org.jspecify.annotations.Nullable;
 
 /** A record as a message, which unwraps to its {@code ConsumerRecord}. Only its first ack or nack counts. */
-final class ReceivedRecord implements Message<Object>, Assignment.Member {
+final class ReceivedRecord implements Message<Object>, Assignment.Member, Envelope.Carrier {
 
     private final ConsumerRecord<?, ?> record;
     private final Messages.Outcome outcome;
@@ -29,6 +35,15 @@ final class ReceivedRecord implements Message<Object>, Assignment.Member {
     @Override
     public @Nullable Object getPayload() {
         return record.value();
+    }
+
+    @Override
+    public Envelope envelope() {
+        Place place = new Place(record.topic(), record.partition(), record.offset(), record.timestamp());
+        List<Header> headers = Stream.of(record.headers().toArray())
+                .map(header -> new Header(header.key(), header.value()))
+                .toList();
+        return new Envelope(RecordMetadata.ofKafka(place, record.key(), headers), record.value());
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.eeoutbox.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Delivery;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,13 +14,12 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.HeaderValues;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** A delivery. The inbox unwraps it as {@link EventMetadata}, since the specification's message has no headers. */
-final class ReceivedMessage implements Message<byte[]> {
-
-    /** Ours, then those of the CloudEvents bindings for AMQP 1.0 and HTTP. */
-    private static final List<String> PREFIXES = List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
+/** A delivery. It unwraps to its {@link EventMetadata}, since the specification's message has no headers. */
+final class ReceivedMessage implements Message<byte[]>, Envelope.Carrier {
 
     private final Delivery delivery;
     private final EventMetadata metadata;
@@ -46,6 +44,11 @@ final class ReceivedMessage implements Message<byte[]> {
     }
 
     @Override
+    public Envelope envelope() {
+        return new Envelope(metadata, getPayload());
+    }
+
+    @Override
     public Supplier<CompletionStage<Void>> getAck() {
         return () -> respond(ack);
     }
@@ -67,7 +70,6 @@ final class ReceivedMessage implements Message<byte[]> {
         return type == EventMetadata.class ? type.cast(metadata) : Message.super.unwrap(type);
     }
 
-    /** All attributes have the id's prefix, so that no other header overrides one. */
     static EventMetadata metadata(Delivery delivery) {
         AMQP.BasicProperties properties = delivery.getProperties();
         Map<String, String> headers = new HashMap<>();
@@ -83,15 +85,8 @@ final class ReceivedMessage implements Message<byte[]> {
         Optional.ofNullable(properties.getType()).ifPresent(type -> attributes.put("type", type));
         Optional.ofNullable(properties.getAppId()).ifPresent(source -> attributes.put("source", source));
         Optional.ofNullable(properties.getContentType()).ifPresent(type -> attributes.put("datacontenttype", type));
-        String prefix = PREFIXES.stream()
-                .filter(each -> headers.containsKey(each + "id"))
-                .findFirst()
-                .orElse("ce_");
-        headers.forEach((name, value) -> {
-            if (name.startsWith(prefix)) {
-                attributes.put(name.substring(prefix.length()), value);
-            }
-        });
+        attributes.putAll(RecordMetadata.attributesIn(
+                headers, RecordMetadata.prefixOfId(headers).orElse("ce_")));
         fields(delivery).forEach((name, value) -> {
             if (value != null) {
                 headers.putIfAbsent("amqp." + name, HeaderValues.text(value));

@@ -1,19 +1,32 @@
 package org.eeoutbox.internal.consumer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
-/** Implemented by metadata whose message has more than attributes and text headers. */
+/** Metadata whose message may have more than attributes and text headers. Parked copies store the details under their names. */
 @NullMarked
-public interface BrokerRecord {
+public interface BrokerRecord extends EventMetadata {
 
-    /**
-     * Reads the record's key.
-     *
-     * @return its text, or a binary one in Base64; empty if it has none
-     */
-    Optional<String> key();
+    /** The detail with a key that is text. */
+    String KEY = "key";
+
+    /** The detail with any other key. */
+    String BINARY_KEY = "key.base64";
+
+    /** Followed by its index, a header that is binary, repeated or without a value: its name, a colon and Base64. */
+    String RAW_HEADER = "raw.";
+
+    /** A regular expression for the names of all details. */
+    String DETAILS = "key|key\\.base64|topic|partition|offset|timestamp|raw\\.[0-9]{1,9}";
 
     /**
      * Lists what else has to be kept with the record.
@@ -21,4 +34,78 @@ public interface BrokerRecord {
      * @return its key and its place in the broker, and headers that are repeated or binary
      */
     Map<String, String> details();
+
+    /**
+     * Lists the details of any event.
+     *
+     * @param event its metadata
+     * @return empty unless it has a key or a place
+     */
+    static Map<String, String> detailsOf(EventMetadata event) {
+        if (event instanceof BrokerRecord record) {
+            return record.details();
+        }
+        Map<String, String> details = new HashMap<>();
+        event.keyBytes().map(RecordMetadata::detailOfKey).ifPresent(details::putAll);
+        event.topic().ifPresent(topic -> details.put("topic", topic));
+        event.partition().ifPresent(partition -> details.put("partition", Integer.toString(partition)));
+        event.offset().ifPresent(offset -> details.put("offset", Long.toString(offset)));
+        return details;
+    }
+
+    /**
+     * Lists the headers of any event as the broker has sent them.
+     *
+     * @param event its metadata
+     * @return the last value of each name
+     */
+    static Map<String, byte[]> rawHeadersOf(EventMetadata event) {
+        Map<String, byte[]> headers = new HashMap<>();
+        event.headers().forEach((name, value) -> headers.put(name, value.getBytes(UTF_8)));
+        Map<Integer, String> raw = new TreeMap<>();
+        detailsOf(event).forEach((name, value) -> {
+            if (name.startsWith(RAW_HEADER)) {
+                raw.put(Integer.valueOf(name.substring(RAW_HEADER.length())), value);
+            }
+        });
+        for (String header : raw.values()) {
+            int split = header.lastIndexOf(':');
+            // Otherwise the colon belongs to the name of a header that has no value.
+            if (split >= 0 && headers.containsKey(header.substring(0, split))) {
+                headers.put(header.substring(0, split), Base64.getDecoder().decode(header.substring(split + 1)));
+            }
+        }
+        return headers;
+    }
+
+    @Override
+    default Optional<String> key() {
+        return detail(KEY).or(() -> detail(BINARY_KEY));
+    }
+
+    @Override
+    default Optional<byte[]> keyBytes() {
+        return detail(KEY)
+                .map(key -> key.getBytes(UTF_8))
+                .or(() -> detail(BINARY_KEY).map(Base64.getDecoder()::decode));
+    }
+
+    @Override
+    default Optional<String> topic() {
+        return detail("topic");
+    }
+
+    @Override
+    default OptionalInt partition() {
+        return detail("partition").stream().mapToInt(Integer::parseInt).findFirst();
+    }
+
+    @Override
+    default OptionalLong offset() {
+        return detail("offset").stream().mapToLong(Long::parseLong).findFirst();
+    }
+
+    private Optional<String> detail(String name) {
+        return Optional.ofNullable(details().get(name));
+    }
 }

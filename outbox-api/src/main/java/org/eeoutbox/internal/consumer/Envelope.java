@@ -18,6 +18,17 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Envelope(EventMetadata metadata, @Nullable Object payload) {
 
+    /** A message of one of the outbox's own connectors, which needs no reader. */
+    public interface Carrier {
+
+        /**
+         * Hands on the whole message.
+         *
+         * @return with the payload as the connector delivers it; a structured-mode CloudEvent is still wrapped
+         */
+        Envelope envelope();
+    }
+
     /**
      * Presents a stored event as a broker would deliver it.
      *

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param event its attributes and headers
  */
 @NullMarked
-public record RelayedEvent(EventMetadata event) implements EventMetadata {
+public record RelayedEvent(EventMetadata event) implements BrokerRecord {
 
     @Override
     public Optional<String> attribute(String name) {
@@ -32,5 +32,10 @@ public record RelayedEvent(EventMetadata event) implements EventMetadata {
     @Override
     public Map<String, String> headers() {
         return event.headers();
+    }
+
+    @Override
+    public Map<String, String> details() {
+        return BrokerRecord.detailsOf(event);
     }
 }

@@ -1,13 +1,7 @@
 package org.eeoutbox.relay.consumer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.kafka.RegistryClient;
@@ -21,11 +15,6 @@ final class ChannelDeserializer implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Deserialized(Object value, byte[] record) {}
 
-    /** A parked copy has its record's details as headers with this prefix. */
-    private static final String PARKED = "outbox.";
-
-    private static final String RAW_HEADER = "raw.";
-
     private final RegistryClient<RecordDeserializer> client;
 
     ChannelDeserializer(String channel, Supplier<RecordDeserializer> factory) {
@@ -35,46 +24,14 @@ final class ChannelDeserializer implements AutoCloseable {
 
     /** Leaves a tombstone as it is, and an event that has not come from a broker, as in the test kit. */
     Envelope apply(Envelope event, TenantScope tenant) {
-        Map<String, String> details = details(event.metadata());
-        String topic = details.get("topic");
+        String topic = event.metadata().topic().orElse(null);
         if (topic == null || !(event.payload() instanceof byte[] value)) {
             return event;
         }
-        Map<String, byte[]> headers = headers(event.metadata(), details);
+        // A schema's id may be in a binary header.
+        Map<String, byte[]> headers = BrokerRecord.rawHeadersOf(event.metadata());
         Object result = client.call(deserializer -> tenant.call(() -> deserializer.deserialize(topic, headers, value)));
         return new Envelope(event.metadata(), new Deserialized(result, value));
-    }
-
-    private static Map<String, String> details(EventMetadata event) {
-        if (event instanceof BrokerRecord record) {
-            return record.details();
-        }
-        Map<String, String> details = new HashMap<>();
-        event.headers().forEach((name, value) -> {
-            if (name.startsWith(PARKED)) {
-                details.put(name.substring(PARKED.length()), value);
-            }
-        });
-        return details;
-    }
-
-    /** A schema's id may be in a binary header, which the details have as {@code raw.<index>=<name>:<Base64>}. */
-    private static Map<String, byte[]> headers(EventMetadata event, Map<String, String> details) {
-        Map<String, byte[]> headers = new HashMap<>();
-        event.headers().forEach((name, value) -> headers.put(name, value.getBytes(UTF_8)));
-        Map<Integer, String> raw = new TreeMap<>();
-        details.forEach((name, value) -> {
-            if (name.startsWith(RAW_HEADER)) {
-                raw.put(Integer.valueOf(name.substring(RAW_HEADER.length())), value);
-            }
-        });
-        for (String header : raw.values()) {
-            int split = header.lastIndexOf(':');
-            if (split >= 0) {
-                headers.put(header.substring(0, split), Base64.getDecoder().decode(header.substring(split + 1)));
-            }
-        }
-        return headers;
     }
 
     @Override

@@ -22,7 +22,8 @@ public record ConsumerSettings(
         int spareThreads,
         Optional<Duration> timeout,
         int batchSize,
-        AbortPolicy abortPolicy) {
+        AbortPolicy abortPolicy,
+        ForeignFormat foreign) {
 
     /** What follows the channel's name in a key. */
     static final List<String> ATTRIBUTES = List.of(
@@ -33,7 +34,10 @@ public record ConsumerSettings(
             "spare-threads",
             "timeout",
             "batch-size",
-            AbortPolicy.ATTRIBUTE);
+            AbortPolicy.ATTRIBUTE,
+            ForeignFormat.ID_HEADER,
+            ForeignFormat.TYPE_HEADER,
+            ForeignFormat.CONNECT_JSON);
 
     private static final int MAX_THREADS = 256;
     private static final int MAX_BATCH_SIZE = 1_000;
@@ -76,7 +80,8 @@ public record ConsumerSettings(
                 spareThreads,
                 timeout,
                 1,
-                new AbortPolicy(key(channel, AbortPolicy.ATTRIBUTE), false));
+                new AbortPolicy(key(channel, AbortPolicy.ATTRIBUTE), false),
+                ForeignFormat.none(channel));
     }
 
     static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
@@ -93,7 +98,8 @@ public record ConsumerSettings(
                 config.number(key(channel, "spare-threads"), 8, 0, MAX_THREADS),
                 unlimited ? Optional.empty() : Optional.of(config.duration(timeout, LONGEST, SHORTEST, LONGEST)),
                 config.number(key(channel, "batch-size"), 1, 1, MAX_BATCH_SIZE),
-                AbortPolicy.read(config, key(channel, AbortPolicy.ATTRIBUTE)));
+                AbortPolicy.read(config, key(channel, AbortPolicy.ATTRIBUTE)),
+                ForeignFormat.read(config, channel));
     }
 
     /** {@code quarantine} is the older spelling of {@code park}. */

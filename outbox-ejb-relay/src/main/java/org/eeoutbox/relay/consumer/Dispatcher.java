@@ -93,6 +93,13 @@ public final class Dispatcher {
         return of(channel).local();
     }
 
+    /** How a channel reads the messages of other producers, of which a local one has none. */
+    public ForeignFormat foreign(String channel) {
+        return isLocal(channel)
+                ? ForeignFormat.none(channel)
+                : settings(channel).foreign();
+    }
+
     /** Whether a consumer uses the inbox. */
     public boolean isIdempotent(String channel, String consumer) {
         return requireNonNull(of(channel).byName().get(consumer)).stream()
@@ -117,7 +124,7 @@ public final class Dispatcher {
     /**
      * The calls that one consumer gets for an event.
      *
-     * @param event unwrapped, if it was a structured CloudEvent
+     * @param event unwrapped, if it was a structured CloudEvent or in Kafka Connect's envelope
      * @param methods empty if the consumer does not take the event
      */
     public record Selection(Envelope event, List<Invocation> methods) {}
@@ -126,7 +133,7 @@ public final class Dispatcher {
     public Selection select(String channel, String consumer, Envelope received, TenantScope tenant, Attempt attempt) {
         Consumers all = of(channel);
         List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
-        Envelope event = unwrap(received);
+        Envelope event = foreign(channel).open(unwrap(received));
         Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
         methods.forEach(
                 each -> select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));

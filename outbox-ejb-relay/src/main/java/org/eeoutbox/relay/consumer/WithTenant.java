@@ -10,7 +10,7 @@ import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.internal.tenant.TenantNames;
 
 /** Shows a tenant as an attribute of an event that did not arrive with it. Immutable. */
-public class WithTenant implements EventMetadata {
+public final class WithTenant implements BrokerRecord {
 
     private final EventMetadata event;
     private final String tenant;
@@ -31,9 +31,7 @@ public class WithTenant implements EventMetadata {
         if (event instanceof RelayedEvent relayed) {
             return new RelayedEvent(of(relayed.event(), tenant));
         }
-        return event instanceof BrokerRecord record
-                ? new OfRecord(event, tenant, record)
-                : new WithTenant(event, tenant);
+        return new WithTenant(event, tenant);
     }
 
     @Override
@@ -58,22 +56,8 @@ public class WithTenant implements EventMetadata {
         return event.headers();
     }
 
-    private static final class OfRecord extends WithTenant implements BrokerRecord {
-        private final BrokerRecord record;
-
-        OfRecord(EventMetadata event, String tenant, BrokerRecord record) {
-            super(event, tenant);
-            this.record = record;
-        }
-
-        @Override
-        public Optional<String> key() {
-            return record.key();
-        }
-
-        @Override
-        public Map<String, String> details() {
-            return record.details();
-        }
+    @Override
+    public Map<String, String> details() {
+        return BrokerRecord.detailsOf(event);
     }
 }

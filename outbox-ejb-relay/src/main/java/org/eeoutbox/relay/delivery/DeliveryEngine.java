@@ -174,7 +174,9 @@ public final class DeliveryEngine {
             org.reactivestreams.Publisher<? extends Message<?>> stream,
             Function<Message<?>, @Nullable Assignment> assignments) {
         var consumers = new ChannelSubscriber.Consumers(
-                dispatcher.support()::read,
+                message -> dispatcher
+                        .foreign(channel)
+                        .identify(dispatcher.support().read(message)),
                 arrivals(requireNonNull(deliveries.get(channel))),
                 () -> dispatcher.reportFailure(channel));
         var subscriber = new ChannelSubscriber(

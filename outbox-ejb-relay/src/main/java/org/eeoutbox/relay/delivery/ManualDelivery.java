@@ -63,7 +63,9 @@ public final class ManualDelivery {
 
     /** Delivers an event that has no row in the outbox, to a channel that has consumers. */
     public Optional<Throwable> received(String channel, Envelope event) {
-        return LocalNacks.reported(run(of(channel).received(() -> event))).map(Failure::cause);
+        ChannelDeliveries target = of(channel);
+        return LocalNacks.reported(run(target.received(() -> target.identify(event))))
+                .map(Failure::cause);
     }
 
     /** Delivers a row that the relay has claimed: a local event, or a parked copy. The kit skips every wait. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
-import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.tenant.TenantCall.Work;
+import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 import org.junit.jupiter.api.Test;
 
@@ -38,8 +38,8 @@ class ChannelDeserializerTest {
 
     @Test
     void theTenantIsEnteredOnTheDeserializersOwnThread() {
-        Envelope copy = WithTenant.of(
-                new Envelope(EventMetadata.of(Map.of(), Map.of("outbox.topic", "orders")), new byte[0]), "acme");
+        Envelope copy =
+                WithTenant.of(new Envelope(ParkedCopy.metadata(Map.of("outbox.topic", "orders")), new byte[0]), "acme");
         TenantException unknown = new TenantException("unknown", null);
 
         try (ChannelDeserializer deserializer = new ChannelDeserializer("orders", TenantReader::new)) {

@@ -240,6 +240,7 @@ final class IdempotentMethod {
     static OutboxMessageException withoutId(Method method) {
         return new OutboxMessageException("An event without an id was delivered to "
                 + method.getDeclaringClass().getName() + "." + method.getName()
-                + ", so duplicates cannot be detected. Its producer must send CloudEvents attributes (ce_id).");
+                + ", so duplicates cannot be detected. Its producer must send CloudEvents attributes (ce_id)."
+                + " For a typed consumer, 'outbox.consumer.<channel>.id-header' can name another header instead.");
     }
 }

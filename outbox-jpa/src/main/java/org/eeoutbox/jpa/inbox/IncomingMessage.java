@@ -16,6 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -61,6 +62,9 @@ record IncomingMessage(Message<?> message) {
      * @param application sees the classes that a connector of the application uses
      */
     Carriers carriers(ClassLoader application) {
+        if (message instanceof Envelope.Carrier own) {
+            return new Carriers(Stream.of(message.getPayload(), own.envelope().metadata()), message.getPayload());
+        }
         List<Object> parts = new ArrayList<>();
         metadata().forEach(parts::add);
         boolean hasMetadata = parts.stream().anyMatch(part -> Headers.isAuthoritative(part.getClass()));
@@ -72,6 +76,12 @@ record IncomingMessage(Message<?> message) {
     }
 
     Envelope envelope(ClassLoader application) {
+        if (message instanceof Envelope.Carrier own) {
+            Envelope event = own.envelope();
+            if (!StructuredEvent.isContentType(TransportMetadata.contentType(event.metadata()))) {
+                return new Envelope(event.metadata(), TransportMetadata.bytes(event.payload()));
+            }
+        }
         return carriers(application).envelope(message.getPayload());
     }
 

@@ -48,7 +48,7 @@ final class KafkaReader implements HeaderReader {
 
     @Override
     public Map<String, String> headers(Object carrier) {
-        return record(carrier).map(KafkaRecord::headers).orElse(Map.of());
+        return record(carrier).map(record -> record.metadata().headers()).orElse(Map.of());
     }
 
     Optional<KafkaRecord> record(Object carrier) {

@@ -13,18 +13,22 @@ import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A view of a message's headers, through the readers of its transport. */
+/** A view of the headers of another connector's message, through the readers of its transport. */
 @NullMarked
-final class TransportMetadata implements EventMetadata, BrokerRecord {
+final class TransportMetadata implements BrokerRecord {
 
     private final List<?> carriers;
     private final Function<String, @Nullable Object> attributes;
 
     /** May include names that have no value. */
     private final Supplier<Stream<String>> names;
+
+    /** Read at the first use. */
+    private volatile @Nullable Map<String, String> details;
 
     private TransportMetadata(
             List<?> carriers, Function<String, @Nullable Object> attributes, Supplier<Stream<String>> names) {
@@ -86,7 +90,7 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
     private static EventMetadata withAttributes(List<?> carriers, Map<String, String> attributes) {
         for (Object carrier : carriers) {
             if (carrier instanceof EventMetadata metadata) {
-                return EventMetadata.of(attributes, metadata.headers());
+                return RecordMetadata.withAttributes(metadata, attributes);
             }
         }
         return new TransportMetadata(carriers, attributes::get, () -> attributes.keySet().stream());
@@ -105,7 +109,8 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
         Optional<String> id = metadata.attribute("id");
         return (id.isPresent() ? StructuredEvent.withId(body, id.get()) : Optional.of(new StructuredEvent(body)))
                 .map(structured -> new Envelope(
-                        EventMetadata.of(structured.attributes(), metadata.headers()), structured.data(byte[].class)))
+                        RecordMetadata.withAttributes(metadata, structured.attributes()),
+                        structured.data(byte[].class)))
                 .orElse(event);
     }
 
@@ -115,7 +120,7 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
                 .orElse(null);
     }
 
-    private static @Nullable Object bytes(@Nullable Object payload) {
+    static @Nullable Object bytes(@Nullable Object payload) {
         if (payload == null) {
             return null;
         }
@@ -144,7 +149,7 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
 
     @Override
     public Map<String, String> attributes() {
-        Map<String, String> all = new TreeMap<>(EventMetadata.super.attributes());
+        Map<String, String> all = new TreeMap<>(BrokerRecord.super.attributes());
         names.get().forEach(name -> attribute(name).ifPresent(value -> all.put(name, value)));
         return all;
     }
@@ -158,18 +163,16 @@ final class TransportMetadata implements EventMetadata, BrokerRecord {
     }
 
     @Override
-    public Optional<String> key() {
-        return kafka().flatMap(KafkaRecord::key);
-    }
-
-    @Override
     public Map<String, String> details() {
-        return kafka().map(KafkaRecord::details).orElse(Map.of());
-    }
-
-    private Optional<KafkaRecord> kafka() {
-        return carriers.stream()
-                .flatMap(carrier -> Headers.KAFKA.record(carrier).stream())
-                .findFirst();
+        Map<String, String> known = details;
+        if (known == null) {
+            known = carriers.stream()
+                    .flatMap(carrier -> Headers.KAFKA.record(carrier).stream())
+                    .findFirst()
+                    .map(record -> record.metadata().details())
+                    .orElse(Map.of());
+            details = known;
+        }
+        return known;
     }
 }

@@ -29,7 +29,7 @@ public final class ConsumingChannel implements AutoCloseable {
 
     /** Uses a new Protobuf format each time, so a test may change the schema of a class. */
     public Object receive(byte[] record, Class<?> type) {
-        Envelope event = new Envelope(EventMetadata.of(Map.of(), Map.of("outbox.topic", "events")), record);
+        Envelope event = new Envelope(EventMetadata.of(Map.of(), Map.of()).withRecord("events", 0, 0, null), record);
         PayloadFormats formats = new PayloadFormats(List.of(avro, new ProtobufFormat()));
         return new PayloadDecoder(List.of(), List.of(), formats, (payload, target) -> {
                     throw new AssertionError("The record was read as JSON");

@@ -59,6 +59,11 @@ public final class ChannelDeliveries {
         return new EventDelivery(this, () -> routes.identify(reader.get()), null);
     }
 
+    /** Takes a message's id and type from the headers that the channel names, if it does. */
+    public Envelope identify(Envelope event) {
+        return dispatcher.foreign(channel).identify(event);
+    }
+
     /** An event of a local channel, with the CloudEvents source of the application. */
     public Delivery local(LocalRow row, String source) {
         return new EventDelivery(this, () -> routes.identify(relayed(Envelope.of(row.event(), source))), row);
@@ -86,8 +91,8 @@ public final class ChannelDeliveries {
 
     private Optional<String> methodFor(String consumer, OutboxEvent parked) {
         try {
-            return dispatcher.methodFor(
-                    channel, consumer, ParkedCopy.metadata(parked.message().headers()));
+            Envelope event = new Envelope(ParkedCopy.metadata(parked.message().headers()), null);
+            return dispatcher.methodFor(channel, consumer, identify(event).metadata());
         } catch (RuntimeException unreadable) {
             return Optional.of(consumer); // Its delivery fails with the cause.
         }

@@ -66,7 +66,8 @@ final class CopyDelivery implements Delivery, Affinity {
         OutboxMessage message = copy.event().message();
         Tables store = copy.store();
         boolean local = channel.isLocal();
-        Envelope event = ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer));
+        Envelope event = channel.identify(
+                ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer)));
         boolean storeWasUnknown = store() == null;
         Route route =
                 routes.admit(routes.identify(local ? ChannelDeliveries.relayed(event) : event), local ? store : null);

@@ -17,6 +17,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
@@ -55,6 +56,7 @@ public final class ParkedCopy {
     private static final Pattern PLAIN_HEADER = Pattern.compile(
             "(?!ce[._]|outbox\\.|" + TenantNames.ATTRIBUTE + "$|(?i:content-type)$)[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     private static final Pattern PLAIN_ATTRIBUTE = Pattern.compile("[A-Za-z0-9._-]{1,90}");
+    private static final Pattern DETAIL = Pattern.compile(Pattern.quote(OWN) + "(" + BrokerRecord.DETAILS + ")");
 
     private ParkedCopy() {}
 
@@ -97,9 +99,7 @@ public final class ParkedCopy {
         write(message, headers, PLAIN_HEADER, "", ESCAPED_HEADER);
         tenant.ifPresent(name -> message.extension(TenantNames.ATTRIBUTE, name));
         message.header(purpose.getKey(), purpose.getValue());
-        if (metadata instanceof BrokerRecord record) {
-            record.details().forEach((name, value) -> message.header(OWN + name, encodable(value)));
-        }
+        BrokerRecord.detailsOf(metadata).forEach((name, value) -> message.header(OWN + name, encodable(value)));
         if (event.payload() instanceof byte[] payload) {
             message.payload(payload);
         } else if (event.payload() != null) {
@@ -183,7 +183,12 @@ public final class ParkedCopy {
     private static EventMetadata metadata(Map<String, String> stored, String contentType) {
         Map<String, String> attributes = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
+        // Only the stored names count: a producer's own header of such a name has been escaped.
+        Map<String, String> details = new HashMap<>();
         stored.forEach((name, value) -> {
+            if (DETAIL.matcher(name).matches()) {
+                details.put(name.substring(OWN.length()), value);
+            }
             int split = value.indexOf('=');
             if ((name.startsWith(ESCAPED_HEADER) || name.startsWith(ESCAPED_ATTRIBUTE)) && split >= 0) {
                 (name.startsWith(ESCAPED_HEADER) ? headers : attributes)
@@ -198,6 +203,6 @@ public final class ParkedCopy {
             attributes.put(DATA_CONTENT_TYPE, contentType);
             headers.putIfAbsent(CONTENT_TYPE, contentType);
         }
-        return EventMetadata.of(attributes, headers);
+        return new RecordMetadata(attributes, headers, details);
     }
 }

@@ -7,7 +7,6 @@ import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.connector.AggregateGate;
-import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Utf8;
 
@@ -54,7 +53,7 @@ public final class Aggregates {
                             fitting(type.get(), OutboxMessage.MAX_AGGREGATE_TYPE),
                             fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
         }
-        return (event instanceof BrokerRecord record ? record.key() : Optional.<String>empty())
+        return event.key()
                 .or(() -> Optional.ofNullable(AggregateGate.keyOf(event)))
                 .map(id -> new Aggregate(KEY, fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
     }

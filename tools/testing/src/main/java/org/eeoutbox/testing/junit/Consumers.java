@@ -14,10 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.ManualDelivery;
@@ -68,9 +71,19 @@ final class Consumers {
     }
 
     /** Like a broker, keeps the event for redelivery even if a consumer fails. */
-    void fromBroker(String channel, Envelope event) {
+    void fromBroker(String channel, Envelope sent) {
+        Envelope event = withKey(sent);
         delivered.put(event.metadata().id(), new Delivered(channel, event));
         receive(channel, event);
+    }
+
+    /** The key that the outbox gives a Kafka record. */
+    private static Envelope withKey(Envelope event) {
+        EventMetadata metadata = event.metadata();
+        Map<String, String> key = metadata.attribute("partitionkey")
+                .map(id -> Map.of(BrokerRecord.KEY, id))
+                .orElse(Map.of());
+        return new Envelope(new RecordMetadata(metadata.attributes(), metadata.headers(), key), event.payload());
     }
 
     /** Takes a local event or a parked copy. Returns the nack, after which the retry is up to the relay. */

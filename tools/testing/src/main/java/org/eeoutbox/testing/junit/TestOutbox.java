@@ -238,7 +238,8 @@ public final class TestOutbox {
     }
 
     /**
-     * Delivers another service's message once, under a new id, to the typed consumers of its channel.
+     * Delivers another service's message once, under a new id, to the typed consumers of its channel. Its aggregate id
+     * is its {@linkplain org.eeoutbox.EventMetadata#key key}, and without a payload it is a tombstone.
      *
      * @param message with the channel as {@code @Incoming} names it
      * @throws ConsumerFailedException if a consumer has thrown

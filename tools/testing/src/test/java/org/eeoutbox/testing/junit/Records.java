@@ -13,7 +13,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 /** Builds received events, with or without a place in a Kafka partition. */
 final class Records {
 
-    private record Placed(EventMetadata event, long offset, long timestamp) implements EventMetadata, BrokerRecord {
+    private record Placed(EventMetadata event, long position, long timestamp) implements BrokerRecord {
         @Override
         public Optional<String> attribute(String name) {
             return event.attribute(name);
@@ -37,7 +37,7 @@ final class Records {
                     "partition",
                     "0",
                     "offset",
-                    Long.toString(offset),
+                    Long.toString(position),
                     "timestamp",
                     Long.toString(timestamp));
         }

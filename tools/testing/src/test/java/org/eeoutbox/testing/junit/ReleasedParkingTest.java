@@ -87,6 +87,10 @@ public class ReleasedParkingTest {
                         + metadata.attribute("id")
                                 .or(() -> metadata.header("odd name"))
                                 .orElse("-"));
+                Effects.add("place " + metadata.key().orElse("keyless") + " "
+                        + metadata.topic().orElseThrow() + "-"
+                        + metadata.partition().orElseThrow() + "@"
+                        + metadata.offset().orElseThrow());
             }
         }
 
@@ -184,6 +188,9 @@ public class ReleasedParkingTest {
         assertThat(effectsOf("key-7")).containsExactly("00c3ff " + TEXT, hex("behind") + " -");
         assertThat(effectsOf("key-8")).containsExactly(hex(TEXT) + " 42");
         assertThat(effectsOf("keyless")).containsExactly(hex("keyless") + " -");
+        assertThat(effectsOf("place"))
+                .containsExactlyInAnyOrder(
+                        "key-7 partner-0@1", "key-7 partner-0@2", "key-8 partner-0@3", "keyless partner-0@4");
         assertThat(effectsOf("encrypted")).containsExactly(TEXT + " 1", TEXT + " 2");
         assertThat(outbox.quarantined())
                 .map(OutboxMessage::aggregateId)

@@ -1,0 +1,173 @@
+package org.eeoutbox.internal.consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.eeoutbox.EventMetadata;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that is known of a received message besides its payload, or of its parked copy. Immutable.
+ *
+ * @param attributes CloudEvents attributes by bare name
+ * @param headers as text
+ * @param details empty unless the message is a Kafka record
+ */
+@NullMarked
+public record RecordMetadata(Map<String, String> attributes, Map<String, String> headers, Map<String, String> details)
+        implements BrokerRecord {
+
+    /** Ours, then those of the CloudEvents bindings for AMQP 1.0 and HTTP. */
+    private static final List<String> PREFIXES = List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
+
+    /**
+     * A header of a Kafka record.
+     *
+     * @param name may be repeated
+     * @param value null if it has none
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    public record Header(String name, byte @Nullable [] value) {}
+
+    /**
+     * Where a Kafka record is stored.
+     *
+     * @param topic its topic
+     * @param partition from 0
+     * @param offset from 0
+     * @param timestamp in milliseconds since the epoch; -1 if it has none
+     */
+    public record Place(String topic, int partition, long offset, long timestamp) {}
+
+    /**
+     * Copies the maps.
+     *
+     * @param attributes not null
+     * @param headers not null
+     * @param details not null
+     */
+    public RecordMetadata {
+        attributes = Map.copyOf(attributes);
+        headers = Map.copyOf(headers);
+        details = Map.copyOf(details);
+    }
+
+    /**
+     * Replaces the attributes of an event.
+     *
+     * @param event provides the headers and the details
+     * @param attributes the new ones
+     * @return a copy
+     */
+    public static RecordMetadata withAttributes(EventMetadata event, Map<String, String> attributes) {
+        return new RecordMetadata(attributes, event.headers(), BrokerRecord.detailsOf(event));
+    }
+
+    /**
+     * Reads a Kafka record.
+     *
+     * @param place where it is stored
+     * @param key bytes, or the result of a key deserializer
+     * @param all its headers in order
+     * @return with attributes if it is a CloudEvent in binary mode
+     */
+    public static RecordMetadata ofKafka(Place place, @Nullable Object key, List<Header> all) {
+        Map<String, String> details = new HashMap<>(Map.of(
+                "topic", place.topic(),
+                "partition", Integer.toString(place.partition()),
+                "offset", Long.toString(place.offset()),
+                "timestamp", Long.toString(place.timestamp())));
+        if (key != null) {
+            details.putAll(key instanceof byte[] bytes ? detailOfKey(bytes) : Map.of(KEY, key.toString()));
+        }
+        Set<String> seen = new HashSet<>();
+        Set<String> repeated = new HashSet<>();
+        all.stream().map(Header::name).filter(name -> !seen.add(name)).forEach(repeated::add);
+        Map<String, String> headers = new HashMap<>();
+        for (int i = 0; i < all.size(); i++) {
+            String name = all.get(i).name();
+            byte[] value = all.get(i).value();
+            headers.compute(name, (same, earlier) -> value == null ? null : new String(value, UTF_8));
+            if (value == null || !isText(value) || repeated.contains(name)) {
+                details.put(RAW_HEADER + i, name + (value == null ? "" : ":" + base64(value)));
+            }
+        }
+        Map<String, String> attributes = new HashMap<>();
+        prefixOfId(headers).ifPresent(prefix -> {
+            Optional.ofNullable(headers.get("content-type")).ifPresent(type -> attributes.put("datacontenttype", type));
+            attributes.putAll(attributesIn(headers, prefix));
+        });
+        return new RecordMetadata(attributes, headers, details);
+    }
+
+    /**
+     * Encodes a key.
+     *
+     * @param key any bytes
+     * @return one of the details {@link #KEY} and {@link #BINARY_KEY}
+     */
+    public static Map<String, String> detailOfKey(byte[] key) {
+        return isText(key) ? Map.of(KEY, new String(key, UTF_8)) : Map.of(BINARY_KEY, base64(key));
+    }
+
+    /**
+     * Finds the prefix of a message's attributes. All have that of the id, so that no other header overrides one.
+     *
+     * @param headers of the message
+     * @return empty if it has no CloudEvents id
+     */
+    public static Optional<String> prefixOfId(Map<String, String> headers) {
+        return PREFIXES.stream()
+                .filter(each -> headers.containsKey(each + "id"))
+                .findFirst();
+    }
+
+    /**
+     * Selects the headers that are attributes.
+     *
+     * @param headers of the message
+     * @param prefix what their names begin with
+     * @return values by bare name
+     */
+    public static Map<String, String> attributesIn(Map<String, String> headers, String prefix) {
+        Map<String, String> attributes = new HashMap<>();
+        headers.forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                attributes.put(name.substring(prefix.length()), value);
+            }
+        });
+        return attributes;
+    }
+
+    private static boolean isText(byte[] bytes) {
+        return Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes);
+    }
+
+    private static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    @Override
+    public Optional<String> attribute(String name) {
+        return Optional.ofNullable(attributes.get(name));
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(headers.get(name));
+    }
+
+    /** Without the key and header values, which may be secrets. */
+    @Override
+    public String toString() {
+        return "EventMetadata[id=" + attributes.get("id") + ", type=" + attributes.get("type") + "]";
+    }
+}

@@ -1,0 +1,75 @@
+package org.eeoutbox.relay.consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonException;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import java.io.StringReader;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Undoes Kafka Connect's JsonConverter. By default it writes {@code {"schema":…,"payload":…}}, and with
+ * {@code schemas.enable=false} the payload alone. Either way, a column of JSON or text becomes a JSON string.
+ */
+final class ConnectJson {
+
+    private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
+    private static final Set<String> ENVELOPE = Set.of("schema", "payload");
+
+    private ConnectJson() {}
+
+    /** Empty for the converter's null. What the converter has not written is returned as it is. */
+    static Optional<byte[]> unwrap(byte[] written) {
+        if (Stream.of("{\"schema\":", "\"", "null").noneMatch(start -> startsWith(written, start))) {
+            return Optional.of(written);
+        }
+        // In an array, so that the parser rejects text that follows the value.
+        try (JsonReader reader = READERS.createReader(new StringReader('[' + new String(written, UTF_8) + ']'))) {
+            JsonArray values = reader.readArray();
+            if (values.size() > 1) {
+                return Optional.of(written);
+            }
+            if (values.get(0) instanceof JsonObject object) {
+                return object.keySet().equals(ENVELOPE) ? ofEnvelope(object, written) : Optional.of(written);
+            }
+            return content(values.get(0));
+        } catch (JsonException | IllegalArgumentException notTheConverters) {
+            return Optional.of(written);
+        }
+    }
+
+    private static Optional<byte[]> ofEnvelope(JsonObject envelope, byte[] written) {
+        JsonValue payload = envelope.getOrDefault("payload", JsonValue.NULL);
+        if (envelope.isNull("schema")) {
+            return content(payload);
+        }
+        if (!(envelope.get("schema") instanceof JsonObject schema) || !schema.containsKey("type")) {
+            return Optional.of(written);
+        }
+        return schema.getString("type", "").equals("bytes") && payload instanceof JsonString base64
+                ? Optional.of(Base64.getDecoder().decode(base64.getString()))
+                : content(payload);
+    }
+
+    private static Optional<byte[]> content(JsonValue value) {
+        return value.equals(JsonValue.NULL)
+                ? Optional.empty()
+                : Optional.of((value instanceof JsonString text ? text.getString() : value.toString()).getBytes(UTF_8));
+    }
+
+    private static boolean startsWith(byte[] bytes, String start) {
+        int length = start.length();
+        return bytes.length >= length && Arrays.equals(bytes, 0, length, start.getBytes(UTF_8), 0, length);
+    }
+}

@@ -1,0 +1,132 @@
+package org.eeoutbox.relay.consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
+
+/**
+ * How a channel reads the messages of a producer that sends no CloudEvents. Immutable.
+ *
+ * <p>A message is {@linkplain #identify identified} when it arrives, and its parked copy again, so that a corrected setting or a
+ * repaired header takes effect. It is {@linkplain #open opened} only for the call, so its copy and its aggregate depend on no setting.
+ *
+ * @param headers the name of the header that holds an attribute, by attribute
+ * @param connectJson whether keys, values and those headers may have been written by Kafka Connect's JsonConverter
+ */
+public record ForeignFormat(String channel, Map<String, String> headers, boolean connectJson) {
+
+    static final String ID_HEADER = "id-header";
+    static final String TYPE_HEADER = "type-header";
+    static final String CONNECT_JSON = "connect-json";
+
+    private static final String ID = "id";
+    private static final Map<String, String> SETTINGS = Map.of(ID, ID_HEADER, "type", TYPE_HEADER);
+    private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final char UNDECODABLE = 0xFFFD;
+
+    /** Leaves every message as it is. */
+    static ForeignFormat none(String channel) {
+        return new ForeignFormat(channel, Map.of(), false);
+    }
+
+    static ForeignFormat read(ConfigReader config, String channel) {
+        Map<String, String> headers = new HashMap<>();
+        SETTINGS.forEach((attribute, setting) ->
+                config.text(ConsumerSettings.key(channel, setting)).ifPresent(name -> headers.put(attribute, name)));
+        return new ForeignFormat(
+                channel,
+                Map.copyOf(headers),
+                config.flag(ConsumerSettings.key(channel, CONNECT_JSON), !headers.isEmpty()));
+    }
+
+    /**
+     * Takes the id and the type from their headers. Where one is missing, only a CloudEvent keeps its own attribute; and a parked
+     * copy, if the header is a {@code ce_} one, which it stores only as the attribute.
+     */
+    public Envelope identify(Envelope event) {
+        if (headers.isEmpty()) {
+            return event;
+        }
+        EventMetadata metadata = event.metadata();
+        Map<String, String> attributes = new HashMap<>(metadata.attributes());
+        headers.forEach((attribute, header) -> {
+            Optional<String> value = valueOf(metadata, header);
+            if (value.isPresent()) {
+                attributes.put(attribute, value.get());
+            } else if (!attributes.containsKey("specversion") && !header.equals("ce_" + attribute)) {
+                attributes.remove(attribute);
+            }
+        });
+        String id = headers.containsKey(ID) ? attributes.get(ID) : null;
+        if (id != null && !UUID.matcher(id).matches()) {
+            // Two producers may both number their events from 1.
+            attributes.putIfAbsent("source", metadata.topic().orElse(channel));
+        }
+        return new Envelope(RecordMetadata.withAttributes(metadata, attributes), event.payload());
+    }
+
+    /** A binary value is given in Base64, since different ones can decode to the same text. */
+    private Optional<String> valueOf(EventMetadata event, String header) {
+        return event.header(header)
+                .flatMap(text -> text.indexOf(UNDECODABLE) < 0 && text.indexOf('\0') < 0
+                        ? plain(text)
+                        : Optional.ofNullable(BrokerRecord.rawHeadersOf(event).get(header))
+                                .map(Base64.getEncoder()::encodeToString))
+                .filter(text -> !text.isBlank());
+    }
+
+    private Optional<String> plain(String text) {
+        return connectJson
+                ? ConnectJson.unwrap(text.getBytes(UTF_8)).map(bytes -> new String(bytes, UTF_8))
+                : Optional.of(text);
+    }
+
+    /** An identified event as its consumers get it. Throws if it lacks one of the headers. */
+    Envelope open(Envelope event) {
+        EventMetadata metadata = event.metadata();
+        headers.forEach((attribute, header) -> {
+            if (metadata.attribute(attribute).isEmpty()) {
+                throw missing(metadata, attribute, header);
+            }
+        });
+        if (!connectJson) {
+            return event;
+        }
+        return new Envelope(
+                withPlainKey(metadata),
+                event.payload() instanceof byte[] value
+                        ? ConnectJson.unwrap(value).orElse(null)
+                        : event.payload());
+    }
+
+    private EventMetadata withPlainKey(EventMetadata event) {
+        Map<String, String> details = new HashMap<>(BrokerRecord.detailsOf(event));
+        String key = details.remove(BrokerRecord.KEY);
+        if (key == null) {
+            return event;
+        }
+        ConnectJson.unwrap(key.getBytes(UTF_8)).ifPresent(plain -> details.putAll(RecordMetadata.detailOfKey(plain)));
+        return new RecordMetadata(event.attributes(), event.headers(), details);
+    }
+
+    private OutboxMessageException missing(EventMetadata event, String attribute, String header) {
+        String place = event.topic()
+                .map(topic -> " at offset " + event.offset().orElse(-1) + " of " + topic + "-"
+                        + event.partition().orElse(-1))
+                .orElse("");
+        return new OutboxMessageException("The message" + place + " has no header '" + header + "' with its event's "
+                + attribute + ". Make its producer send one, or correct '"
+                + ConsumerSettings.key(channel, attribute + "-header")
+                + "'. For a parked copy, use outboxctl repair with --header " + header + "=VALUE.");
+    }
+}
