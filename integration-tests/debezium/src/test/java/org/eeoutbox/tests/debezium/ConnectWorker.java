@@ -28,14 +28,18 @@ final class ConnectWorker implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The converters and acks are unsuitable on purpose: the connector must not depend on a shared worker's. */
+    /** Unsuitable on purpose: the manual's connector must not depend on a shared worker's settings. */
+    private static final String UNSUITABLE = """
+            header.converter=org.apache.kafka.connect.json.JsonConverter
+            producer.acks=1
+            """;
+
+    /** With the converters of the configuration that Kafka ships. */
     private static final String CONFIG = """
             group.id=connect
             plugin.discovery=service_load
             key.converter=org.apache.kafka.connect.json.JsonConverter
             value.converter=org.apache.kafka.connect.json.JsonConverter
-            header.converter=org.apache.kafka.connect.json.JsonConverter
-            producer.acks=1
             config.storage.topic=connect-configs
             config.storage.replication.factor=1
             offset.storage.topic=connect-offsets
@@ -53,9 +57,17 @@ final class ConnectWorker implements AutoCloseable {
     private final ChildJvm process;
 
     ConnectWorker(KafkaBroker kafka) throws IOException {
+        this(kafka, UNSUITABLE);
+    }
+
+    static ConnectWorker withDefaults(KafkaBroker kafka) throws IOException {
+        return new ConnectWorker(kafka, "");
+    }
+
+    private ConnectWorker(KafkaBroker kafka, String settings) throws IOException {
         Path config = Files.writeString(
                 log.resolveSibling("connect.properties"),
-                CONFIG + "bootstrap.servers=" + kafka.bootstrapServers() + "\nlisteners=" + address);
+                CONFIG + settings + "bootstrap.servers=" + kafka.bootstrapServers() + "\nlisteners=" + address);
         Files.deleteIfExists(log);
         process = ChildJvm.start(
                 System.getProperty("java.class.path"),

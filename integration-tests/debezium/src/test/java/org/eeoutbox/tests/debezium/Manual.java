@@ -21,17 +21,21 @@ final class Manual {
         try {
             Request request = new ObjectMapper().readValue(firstBlock("json"), Request.class);
             Map<String, String> config = new HashMap<>(request.config());
-            config.putAll(Map.of(
-                    "name", request.name(),
-                    "database.hostname", "127.0.0.1",
-                    "database.port", Integer.toString(postgres.port()),
-                    "database.user", postgres.user(),
-                    "database.password", postgres.password(),
-                    "database.dbname", "postgres"));
+            config.put("name", request.name());
+            config.putAll(database(postgres));
             return config;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static Map<String, String> database(Postgres postgres) {
+        return Map.of(
+                "database.hostname", "127.0.0.1",
+                "database.port", Integer.toString(postgres.port()),
+                "database.user", postgres.user(),
+                "database.password", postgres.password(),
+                "database.dbname", "postgres");
     }
 
     static String firstBlock(String language) {

@@ -76,6 +76,10 @@ final class OutboxDatabase implements AutoCloseable {
     }
 
     void execute(String sql) throws SQLException {
+        execute(postgres, sql);
+    }
+
+    static void execute(Postgres postgres, String sql) throws SQLException {
         try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -83,6 +87,10 @@ final class OutboxDatabase implements AutoCloseable {
     }
 
     List<String> texts(String sql) throws SQLException {
+        return texts(postgres, sql);
+    }
+
+    static List<String> texts(Postgres postgres, String sql) throws SQLException {
         try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {
