@@ -21,6 +21,8 @@ tests:
       - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+5x120'}
       - {series: 'outbox_consumer_lag_seconds_count{channel="orders", consumer="billing"}', values: '0+10x120'}
       - {series: 'outbox_inbox_deliveries{consumer="billing", kind="processed"}', values: '0+100x120'}
+      - {series: 'outbox_consumer_receiving{channel="orders", instance="a"}', values: '1x120'}
+      - {series: 'outbox_consumer_records_lost_total{channel="orders", instance="a"}', values: '0x120'}
     alert_rule_test:
       - {eval_time: 110m, alertname: OutboxEventsAreLate}
       - {eval_time: 110m, alertname: OutboxNobodyPublishes}
@@ -38,6 +40,8 @@ tests:
       - {eval_time: 110m, alertname: OutboxConsumerIsSlow}
       - {eval_time: 110m, alertname: OutboxConsumerIsStalled}
       - {eval_time: 110m, alertname: OutboxConsumerLags}
+      - {eval_time: 110m, alertname: OutboxConsumerIsNotReceiving}
+      - {eval_time: 110m, alertname: OutboxConsumerLostRecords}
   - name: nothing is well
     interval: 1m
     input_series:
@@ -59,6 +63,8 @@ tests:
       - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+4000x120'}
       - {series: 'outbox_consumer_lag_seconds_count{channel="orders", consumer="billing"}', values: '0+10x120'}
       - {series: 'outbox_inbox_deliveries{consumer="billing", kind="gap"}', values: '0+1x120'}
+      - {series: 'outbox_consumer_receiving{channel="orders", instance="a"}', values: '0x120'}
+      - {series: 'outbox_consumer_records_lost_total{channel="orders", instance="a"}', values: '0+1x120'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 110m
@@ -79,6 +85,8 @@ tests:
           - {labels: '{alertname="OutboxConsumerIsSlow"}', value: 1}
           - {labels: '{alertname="OutboxConsumerIsStalled"}', value: 1}
           - {labels: '{alertname="OutboxConsumerLags"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerIsNotReceiving"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerLostRecords"}', value: 1}
     alert_rule_test:
       - eval_time: 110m
         alertname: OutboxEventInQuarantine
@@ -87,3 +95,32 @@ tests:
             exp_annotations:
               summary: "orders has quarantined events. Republish or discard them."
               runbook_url: "docs/operations/runbook.md#poison-event"
+  - name: a channel does not receive, and has neither a lag nor a failed call to show for it
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_receiving{channel="unreachable", instance="a"}', values: '0x10 1x10'}
+      - {series: 'outbox_consumer_receiving{channel="on-one-node", instance="a"}', values: '1x20'}
+      - {series: 'outbox_consumer_receiving{channel="on-one-node", instance="b"}', values: '0x10 1x10'}
+      - {series: 'outbox_consumer_receiving{channel="restarted", instance="a"}', values: '1x3 0 0 1x15'}
+    promql_expr_test:
+      - expr: count by (channel) (ALERTS{alertname="OutboxConsumerIsNotReceiving", alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{channel="unreachable"}', value: 1}
+          - {labels: '{channel="on-one-node"}', value: 1}
+    alert_rule_test:
+      - {eval_time: 12m, alertname: OutboxConsumerIsNotReceiving}
+  - name: records are lost while a node runs, or before its first scrape
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_records_lost_total{channel="running", instance="a"}', values: '0x70 30x100'}
+      - {series: 'outbox_consumer_records_lost_total{channel="starting", instance="a"}', values: '_x70 30x100'}
+      - {series: 'outbox_consumer_records_lost_total{channel="long-ago", instance="a"}', values: '30x170'}
+    promql_expr_test:
+      - expr: count by (channel) (ALERTS{alertname="OutboxConsumerLostRecords", alertstate="firing"})
+        eval_time: 75m
+        exp_samples:
+          - {labels: '{channel="running"}', value: 1}
+          - {labels: '{channel="starting"}', value: 1}
+    alert_rule_test:
+      - {eval_time: 140m, alertname: OutboxConsumerLostRecords}

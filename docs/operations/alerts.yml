@@ -115,3 +115,21 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} processes the events of {{ $labels.channel }} more than five minutes late."
           runbook_url: "docs/operations/runbook.md#slow-or-hanging-consumer"
+      - alert: OutboxConsumerIsNotReceiving
+        expr: min by (channel) (outbox_consumer_receiving) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "On at least one node, {{ $labels.channel }} receives nothing from its broker, or from some of its partitions."
+          runbook_url: "docs/operations/runbook.md#a-consumer-receives-nothing"
+      # A node usually finds a loss as it starts, so the counter's first sample may be above 0 and show no increase.
+      - alert: OutboxConsumerLostRecords
+        expr: >
+          sum by (channel) (
+            increase(outbox_consumer_records_lost_total[1h]) > 0
+            or (outbox_consumer_records_lost_total > 0 unless outbox_consumer_records_lost_total offset 1h)
+          )
+        labels: {severity: critical}
+        annotations:
+          summary: "The broker has deleted records before {{ $labels.channel }} read them."
+          runbook_url: "docs/operations/runbook.md#records-lost-to-retention"

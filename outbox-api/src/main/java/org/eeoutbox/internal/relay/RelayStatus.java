@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.jspecify.annotations.NullMarked;
 
 /** What this node's relay knows and the tables do not. A thread-safe CDI bean, which checks no role. */
@@ -33,6 +34,15 @@ public interface RelayStatus {
      * @return by channel name
      */
     default List<StalledConsumer> stalledConsumers() {
+        return List.of();
+    }
+
+    /**
+     * Reports whether the application's incoming channels receive on this node.
+     *
+     * @return by channel name
+     */
+    default List<IncomingStatus> incoming() {
         return List.of();
     }
 

@@ -2,9 +2,15 @@ package org.eeoutbox.relay.channel;
 
 import jakarta.enterprise.inject.Instance;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
@@ -12,6 +18,7 @@ import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -68,6 +75,36 @@ public final class ConsumerWiring {
                             .findFirst()
                             .orElse(message -> null)::apply);
         });
+    }
+
+    /** The channels that connectors feed, as far as their configuration shows: each is disabled or unknown. */
+    public List<IncomingStatus> incomingChannels() {
+        Map<String, ChannelProperties> channels = new TreeMap<>();
+        Stream.concat(facts.consumers().channels().stream(), facts.users().keySet().stream())
+                .forEach(name -> channels.put(
+                        name, new ChannelProperties(facts.config(), MessagingKeys.incoming(name), Map.of())));
+        channels.values()
+                .removeIf(each -> each.value(ChannelProperties.CONNECTOR).isEmpty());
+        plan.consumers().stream()
+                .flatMap(each -> each.incoming().stream())
+                .forEach(incoming -> channels.put(incoming.name(), incoming.properties()));
+        return channels.entrySet().stream()
+                .map(each -> configured(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private static IncomingStatus configured(String name, ChannelProperties channel) {
+        if (!channel.isEnabled()) {
+            return IncomingStatus.withoutEvidence(
+                    name, State.DISABLED, "Its attribute 'enabled' is false, so its messages stay in the broker.");
+        }
+        String connector = channel.value(ChannelProperties.CONNECTOR).orElse("");
+        return IncomingStatus.withoutEvidence(
+                name,
+                State.UNKNOWN,
+                MessagingEnvironment.isOwn(connector)
+                        ? "Nothing has subscribed to it yet."
+                        : "The connector '" + connector + "' does not report to the outbox.");
     }
 
     private static Publisher<? extends Message<?>> stream(String channel, Instance<Object> beans) {

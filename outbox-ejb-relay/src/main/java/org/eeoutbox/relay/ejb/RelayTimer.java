@@ -106,6 +106,7 @@ public abstract class RelayTimer {
             delivery = channels.consumers().engine(beans, new ManagedThreads(threads, contexts));
             delivery.ifPresent(engine -> channels.consumers().subscribe(engine, beans));
             delivery.ifPresent(watch::include);
+            watch.includeIncoming(channels.consumers().incomingChannels());
             startRelayAndTimers();
             delivery.ifPresent(consumers::run);
         } catch (RuntimeException e) {

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -84,7 +85,7 @@ class Watch implements RelayStatus {
     private volatile RecentActivity activity;
     private volatile DeliveryEngine delivery;
     private volatile ConsumerMetrics calls;
-    private volatile ReceiverWatch receivers = new ReceiverWatch(List.of());
+    private volatile ReceiverWatch receivers = ReceiverWatch.NONE;
 
     @Override
     public Map<String, RelayStatus.Channel> channels() {
@@ -101,6 +102,11 @@ class Watch implements RelayStatus {
         return Stream.concat(
                         receivers.stalled(), delivery == null ? Stream.empty() : delivery.stalledConsumers().stream())
                 .toList();
+    }
+
+    @Override
+    public List<IncomingStatus> incoming() {
+        return receivers.statuses();
     }
 
     @Override
@@ -139,7 +145,6 @@ class Watch implements RelayStatus {
     /** This node only stores events. */
     void withoutRelay() {
         health.health().started(null);
-        watchReceivers();
         startMetrics(Set.of(), found -> {});
     }
 
@@ -163,7 +168,6 @@ class Watch implements RelayStatus {
         now.include(this::troubleInListedStores);
         vitals = now;
         health.health().started(now);
-        watchReceivers();
         startMetrics(channels, found -> {
             show(found, channels, states, view);
             found.gauge(
@@ -184,13 +188,14 @@ class Watch implements RelayStatus {
                 .toList();
     }
 
-    private void watchReceivers() {
-        receivers = ReceiverWatch.find(beans);
+    /** Watches the incoming channels too. To be called before the relay starts. */
+    void includeIncoming(List<IncomingStatus> configured) {
+        receivers = ReceiverWatch.find(configured, beans);
         boolean affectsReadiness = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(Watch.class)))
                 .text("outbox.health.channels")
                 .filter("readiness"::equalsIgnoreCase)
                 .isPresent();
-        health.health().receivers(receivers::states, affectsReadiness);
+        health.health().receivers(receivers::statuses, affectsReadiness);
     }
 
     private void startMetrics(Set<String> channels, Consumer<Meter> more) {
@@ -208,7 +213,7 @@ class Watch implements RelayStatus {
                 metrics = started;
                 measureCalls();
                 showConsumers();
-                receivers.showLag(found);
+                receivers.showMetrics(found);
                 RelayLog.METRICS.log(found.name());
             } catch (RuntimeException e) {
                 // As where another application on this server has the same metric with other labels.
@@ -327,7 +332,7 @@ class Watch implements RelayStatus {
     }
 
     void end() {
-        receivers.hideLag();
+        receivers.hideMetrics();
         if (meter != null) {
             meter.close();
         }

@@ -1,11 +1,11 @@
 package org.eeoutbox.relay.health;
 
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
-import org.eeoutbox.internal.connector.ReceiverStatus.State;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StoreStatus;
 
@@ -20,7 +20,7 @@ public final class RelayHealth {
     private volatile boolean off;
     private volatile String log;
     private volatile Supplier<List<SlowCall>> slowCalls = List::of;
-    private volatile Supplier<List<State>> receivers = List::of;
+    private volatile Supplier<List<IncomingStatus>> receivers = List::of;
     private volatile boolean receiversAffectReadiness;
 
     RelayHealth() {}
@@ -56,10 +56,10 @@ public final class RelayHealth {
     /**
      * Lists incoming channels in the details. One that only a restart can repair makes the liveness check DOWN.
      *
-     * @param states what their connectors report
+     * @param states whether each receives
      * @param affectReadiness whether one that receives nothing makes the check of the channels DOWN
      */
-    public void receivers(Supplier<List<State>> states, boolean affectReadiness) {
+    public void receivers(Supplier<List<IncomingStatus>> states, boolean affectReadiness) {
         receiversAffectReadiness = affectReadiness;
         receivers = states;
     }
@@ -75,14 +75,19 @@ public final class RelayHealth {
 
     Verdict live() {
         Verdict verdict = of(Vitals::live, true);
-        for (State state : receivers.get()) {
-            verdict = state.condition() == Condition.DEAD ? with(verdict, state, false) : verdict;
+        for (IncomingStatus status : receivers.get()) {
+            verdict = status.needsRestart() ? with(verdict, status, false) : verdict;
         }
         return verdict;
     }
 
-    private static Verdict with(Verdict verdict, State state, boolean up) {
-        return new Verdict(verdict.up() && up, verdict.data()).with("incoming " + state.channel(), state.text());
+    private static Verdict with(Verdict verdict, IncomingStatus status, boolean up) {
+        String text = status.state().text()
+                + status.since()
+                        .map(since -> " since " + since.truncatedTo(ChronoUnit.SECONDS))
+                        .orElse("")
+                + (status.detail().isEmpty() ? "" : ": " + status.detail());
+        return new Verdict(verdict.up() && up, verdict.data()).with("incoming " + status.channel(), text);
     }
 
     Verdict ready() {
@@ -111,8 +116,8 @@ public final class RelayHealth {
 
     Verdict channels() {
         Verdict verdict = of(Vitals::channels, true);
-        for (State state : receivers.get()) {
-            verdict = with(verdict, state, state.condition() == Condition.WORKING || !receiversAffectReadiness);
+        for (IncomingStatus status : receivers.get()) {
+            verdict = with(verdict, status, !status.state().isFailing() || !receiversAffectReadiness);
         }
         for (SlowCall call : slowCalls.get()) {
             String subject = "consumer " + call.consumer();

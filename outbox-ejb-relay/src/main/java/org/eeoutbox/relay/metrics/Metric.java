@@ -75,6 +75,18 @@ public enum Metric {
             "Time from an event's occurrence until the consumer has processed it",
             "channel",
             "consumer"),
+    /** Only for the outbox's own connectors, which have evidence. */
+    RECEIVING(
+            Kind.GAUGE,
+            "outbox.consumer.receiving",
+            "1 while the broker answers the incoming channel on this node, otherwise 0",
+            "channel"),
+    /** Counted in offsets, of which some may have held no record. */
+    RECORDS_LOST(
+            Kind.COUNTER,
+            "outbox.consumer.records.lost",
+            "Records that the broker deleted before the incoming channel had read them",
+            "channel"),
     /** From a partition's first unfinished record to its end; only while this node owns it. */
     PARTITION_LAG(
             Kind.GAUGE,

@@ -2,11 +2,12 @@ package org.eeoutbox.relay.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
-import org.eeoutbox.internal.connector.ReceiverStatus.State;
+import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,19 +37,28 @@ class RelayHealthTest {
 
     @ParameterizedTest
     @CsvSource({
-        "WORKING, true, true, true",
-        "FAILING, false, true, true",
-        "FAILING, true, true, false",
-        "DEAD, false, false, true",
-        "DEAD, true, false, false"
+        "RECEIVING, false, true, true, true",
+        "STARTING, false, true, true, true",
+        "DISABLED, false, true, true, true",
+        "UNKNOWN, false, true, true, true",
+        "NOT_RECEIVING, false, false, true, true",
+        "NOT_RECEIVING, false, true, true, false",
+        "STOPPED, false, true, true, false",
+        "STOPPED, true, false, false, true",
+        "STOPPED, true, true, false, false"
     })
-    void anIncomingChannelIsShownWithoutARelay(Condition condition, boolean readiness, boolean live, boolean ready) {
+    void anIncomingChannelIsShownWithoutARelay(
+            State state, boolean needsRestart, boolean readiness, boolean live, boolean ready) {
         RelayHealth health = new RelayHealth();
         health.started(null);
-        health.receivers(() -> List.of(new State("orders", condition, "details")), readiness);
+        var since = Optional.of(Instant.parse("2030-01-02T03:04:05.678Z"));
+        health.receivers(
+                () -> List.of(new IncomingStatus("orders", state, since, "details", needsRestart, Map.of(), 0)),
+                readiness);
 
         assertThat(health.live().up()).isEqualTo(live);
         assertThat(health.channels().up()).isEqualTo(ready);
-        assertThat(health.channels().data()).containsEntry("incoming orders", "details");
+        assertThat(health.channels().data())
+                .containsEntry("incoming orders", state.text() + " since 2030-01-02T03:04:05Z: details");
     }
 }

@@ -140,6 +140,8 @@ class TelemetryIT {
                 .distinct()
                 // Only with CDC.
                 .filter(name -> !name.equals("outbox_log_retained_bytes"))
+                // Only with an incoming channel of the outbox's own connectors.
+                .filter(name -> !name.matches("outbox_consumer_(receiving|records_lost_total|partition_lag)"))
                 .toList();
     }
 

@@ -351,6 +351,8 @@ class WatchIT {
         }
         // Comes with the resource adapter, which this server does not have.
         named.remove("outbox_log_retained_bytes");
+        // These need an incoming channel of the outbox's own connectors; the console's KafkaReceivingIT has one.
+        named.removeIf(name -> name.matches("outbox_consumer_(receiving|records_lost_total|partition_lag)"));
         assertThat(named).hasSizeGreaterThan(5);
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(scrape().names()).containsAll(named));

@@ -1,0 +1,25 @@
+package org.eeoutbox.internal.connector;
+
+import java.lang.System.Logger.Level;
+import org.eeoutbox.internal.log.LogMessage;
+
+/** The log messages that the connectors share. */
+enum ConnectorLog implements LogMessage {
+    RECORDS_LOST(
+            540,
+            Level.ERROR,
+            "Channel '%s' has lost the offsets %d to %d of %s-%d, which the broker deleted before they were read. It goes"
+                    + " on at offset %d. Have their producer replay these events, and lengthen the topic's retention.");
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    private final Definition definition;
+
+    ConnectorLog(int id, Level level, String format) {
+        definition = new Definition("org.eeoutbox.connector", id, level, format);
+    }
+
+    @Override
+    public Definition definition() {
+        return definition;
+    }
+}

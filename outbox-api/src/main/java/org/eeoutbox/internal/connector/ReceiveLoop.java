@@ -1,0 +1,212 @@
+package org.eeoutbox.internal.connector;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.eeoutbox.internal.connector.Receiver.Recovery;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+
+/**
+ * Feeds one subscriber from a broker, and replaces a failed client until it is cancelled. The loop's thread never runs the
+ * subscriber, which may block and must stay out of the client's transaction; a second thread does. Thread-safe.
+ *
+ * @param <M> the connector's message
+ */
+public final class ReceiveLoop<M> implements Subscription {
+
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+
+    private final Receiver<M> receiver;
+    private final Subscriber<? super M> subscriber;
+    private final StatusReporter status;
+    private final Demand<M> demand;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private volatile @Nullable ExecutorService delivery;
+    private volatile @Nullable Thread thread;
+
+    private ReceiveLoop(Receiver<M> receiver, Subscriber<? super M> subscriber, StatusReporter status) {
+        this.receiver = receiver;
+        this.subscriber = subscriber;
+        this.status = status;
+        this.demand = new Demand<>(
+                receiver,
+                subscriber::onNext,
+                task -> Objects.requireNonNull(delivery).execute(task));
+    }
+
+    /**
+     * Hands a subscriber its subscription. Nothing is received before {@link #start}.
+     *
+     * @param <M> the connector's message
+     * @param receiver the connector's part
+     * @param subscriber gets the messages
+     * @param status from {@link IncomingChannels#register}
+     * @return the subscription
+     */
+    public static <M> ReceiveLoop<M> subscribe(
+            Receiver<M> receiver, Subscriber<? super M> subscriber, StatusReporter status) {
+        ReceiveLoop<M> loop = new ReceiveLoop<>(receiver, subscriber, status);
+        subscriber.onSubscribe(loop);
+        return loop;
+    }
+
+    /**
+     * Starts receiving. Call it once.
+     *
+     * @param threads creates the loop's thread and the delivery thread
+     */
+    public void start(ThreadFactory threads) {
+        ExecutorService executor = Executors.newSingleThreadExecutor(threads);
+        // Not with the first message: GlassFish drops a managed thread that starts while it records the deployment.
+        executor.execute(() -> {});
+        delivery = executor;
+        Thread started = threads.newThread(() -> run(executor));
+        thread = started;
+        status.started();
+        started.start();
+    }
+
+    /**
+     * Gives a client the place for its evidence.
+     *
+     * @return always the same
+     */
+    public StatusReporter status() {
+        return status;
+    }
+
+    /** Reports that {@link Receiver#poll} may have a message. Never blocks, and never runs the subscriber. */
+    public void wake() {
+        demand.wake();
+    }
+
+    @Override
+    public void request(long count) {
+        if (count > 0) {
+            demand.request(count);
+        } else {
+            cancel();
+            subscriber.onError(
+                    new IllegalArgumentException("A request must be positive (Reactive Streams, rule 3.9)."));
+        }
+    }
+
+    @Override
+    public void cancel() {
+        end(
+                "Its subscriber has cancelled it, as Reactive Messaging does after an @Incoming method has failed. The"
+                        + " log has the cause. Restart the application.",
+                false);
+    }
+
+    /** Begins to stop with the application, without waiting. */
+    public void stop() {
+        end("The application is stopping.", false);
+    }
+
+    /**
+     * Stops, and lets the client close while the application's classes can still be loaded.
+     *
+     * @param timeout after which the loop's thread is interrupted
+     */
+    public void stopAndWait(Duration timeout) {
+        stop();
+        Thread running = thread;
+        if (running != null) {
+            try {
+                TimeUnit.NANOSECONDS.timedJoin(running, timeout.toNanos());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            running.interrupt();
+        }
+    }
+
+    /**
+     * Lets a client wait for a subscriber that acks before it returns.
+     *
+     * @param timeout the longest wait
+     * @throws InterruptedException if the loop's thread is interrupted
+     */
+    public void awaitSubscriber(Duration timeout) throws InterruptedException {
+        demand.awaitIdle(timeout);
+    }
+
+    private void end(String cause, boolean needsRestart) {
+        demand.close();
+        status.stopped(cause, needsRestart);
+        stopping.countDown();
+    }
+
+    private boolean isRunning() {
+        return stopping.getCount() > 0;
+    }
+
+    private void run(ExecutorService executor) {
+        try {
+            Duration backoff = FIRST_DELAY;
+            while (isRunning()) {
+                long openedAt = System.nanoTime();
+                boolean failed = !receive();
+                boolean lasted = System.nanoTime() - openedAt > MAX_DELAY.toNanos();
+                Duration delay = failed && !lasted ? backoff : FIRST_DELAY;
+                backoff = failed ? doubled(delay) : FIRST_DELAY;
+                boolean unused = stopping.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException serverStops) {
+            // The flag stays clear, so that the receiver can close.
+        } finally {
+            end("Its thread has ended. Restart the application.", false);
+            executor.shutdown();
+            receiver.close();
+        }
+    }
+
+    private static Duration doubled(Duration delay) {
+        Duration next = delay.multipliedBy(2);
+        return next.compareTo(MAX_DELAY) < 0 ? next : MAX_DELAY;
+    }
+
+    /** Runs one client to its end. Returns false if it has failed. */
+    private boolean receive() throws InterruptedException {
+        status.callBegins();
+        try (Receiver.Client client = receiver.open(this)) {
+            boolean usable = true;
+            while (usable && isRunning()) {
+                status.callBegins();
+                client.fetch();
+                usable = client.settle();
+            }
+            if (usable) {
+                client.finish();
+            }
+            return true;
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception | Error e) {
+            // A plug-in of the client may have left the flag set, which must not end the channel.
+            boolean unused = Thread.interrupted();
+            if (isRunning()) {
+                report(receiver.failed(e));
+            }
+            return false;
+        } finally {
+            status.clientClosed();
+        }
+    }
+
+    private void report(Receiver.Failure failure) {
+        if (failure.recovery() == Recovery.RETRY) {
+            status.notReceiving(failure.cause());
+        } else {
+            end(failure.cause(), failure.recovery() == Recovery.RESTART);
+        }
+    }
+}
