@@ -139,7 +139,7 @@ final class Broker {
         }
     }
 
-    /** Assigns the partitions anew. Running calls may get a moment to finish, and the last commits may be lost. */
+    /** Reassigns the partitions. Running calls may get a moment to finish, and the last commits may be lost. */
     void rebalance(Dice dice) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(dice.of(0, 200));
         List<Ownership> owners = new ArrayList<>();

@@ -54,6 +54,15 @@ public interface ConsumerSupport {
     boolean rejectsGaps(String consumer);
 
     /**
+     * Asks the inbox, in a transaction of its own that changes nothing.
+     *
+     * @param event the event
+     * @param consumer the name in {@code @Idempotent}
+     * @return whether the event would be ignored as a duplicate
+     */
+    boolean hasProcessed(EventMetadata event, String consumer);
+
+    /**
      * Makes an event's successors wait for it, also if the inbox has seen no event of its aggregate.
      *
      * @param event one that has not been processed

@@ -195,6 +195,11 @@ class TypedConsumersTest {
         }
 
         @Override
+        public boolean hasProcessed(EventMetadata event, String consumer) {
+            return false;
+        }
+
+        @Override
         public void expect(EventMetadata event, String consumer) {}
 
         @Override

@@ -83,6 +83,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
+    public boolean hasProcessed(EventMetadata event, String consumer) {
+        return identify(event)
+                .filter(received -> inbox.hasProcessed(received, event, consumer))
+                .isPresent();
+    }
+
+    @Override
     public void expect(EventMetadata event, String consumer) {
         note(event, consumer, InboxTable::miss);
     }
@@ -93,14 +100,16 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     private void note(EventMetadata event, String consumer, BiConsumer<InboxTable, ReceivedEvent.Position> what) {
-        Optional<ReceivedEvent> identified;
+        identify(event).ifPresent(received -> inbox.note(received, event, consumer, what));
+    }
+
+    /** Empty if the inbox can never process the event. */
+    private static Optional<ReceivedEvent> identify(EventMetadata event) {
         try {
-            identified = Headers.read(event);
+            return Headers.read(event);
         } catch (OutboxMessageException invalidId) {
-            // The inbox can never process such an event.
-            return;
+            return Optional.empty();
         }
-        identified.ifPresent(received -> inbox.note(received, event, consumer, what));
     }
 
     @Override

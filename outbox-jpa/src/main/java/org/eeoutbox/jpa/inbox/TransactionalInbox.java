@@ -111,6 +111,17 @@ public class TransactionalInbox implements Inbox {
         });
     }
 
+    /** Stores the key and rolls back, since the application's role may not read the inbox. */
+    boolean hasProcessed(ReceivedEvent event, EventMetadata metadata, String consumer) {
+        Recipient recipient = Recipient.current(stores, consumer).of(metadata);
+        return ownTransaction.call(() -> {
+            Arrival arrival =
+                    InboxKeys.receive(table(recipient, consumer), event, Optional.empty(), recipient.tenant());
+            registry.setRollbackOnly();
+            return arrival.isDuplicate();
+        });
+    }
+
     boolean ignoresOrder(String consumer) {
         return settings.order(consumer) == OrderPolicy.IGNORE;
     }

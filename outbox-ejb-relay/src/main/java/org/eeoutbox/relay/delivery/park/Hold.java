@@ -114,7 +114,9 @@ public final class Hold {
             return Optional.empty();
         }
         // The first copy decides for nearly all events, so the whole queue is rarely read.
-        if (arrivedBefore(order, parking.first(key, 1)) && arrivedBefore(order, parking.first(key, MAX_COMPARED))) {
+        if (arrivedBefore(order, parking.first(key, 1))
+                && arrivedBefore(order, parking.first(key, MAX_COMPARED))
+                && !isNewToInbox(route, order)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -123,6 +125,16 @@ public final class Hold {
 
     private static boolean arrivedBefore(EventOrder event, List<EventOrder> copies) {
         return copies.stream().allMatch(event::arrivedBefore);
+    }
+
+    /** In a mirrored or recreated topic, a new record without a sequence can have the offset and the time of a redelivery. */
+    private boolean isNewToInbox(Route route, EventOrder event) {
+        return idempotent
+                && route.admitted()
+                && event.position().isEmpty()
+                && !route.scope()
+                        .call(() ->
+                                dispatcher.support().hasProcessed(route.event().metadata(), consumer));
     }
 
     /**

@@ -17,7 +17,7 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
     public enum Type {
         /** The consumer is done with the event. */
         ACK,
-        /** Leave the event as it is, without an ack or a nack. Whoever has it now delivers it. */
+        /** Leave the event as it is, without an ack or a nack. Another node or an operator has taken it over. */
         RELEASE,
         /** Call again at once, on this thread. */
         REPEAT,

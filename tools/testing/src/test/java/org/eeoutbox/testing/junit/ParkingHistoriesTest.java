@@ -165,6 +165,23 @@ public class ParkingHistoriesTest {
         assertThat(Effects.all()).containsExactly("old", "new");
     }
 
+    /** A mirror keeps the timestamps, and the records of one burst often have the same. */
+    @Test
+    void theInboxTellsANewRecordInAMirrorFromARedelivery() {
+        Envelope done = at(5000, 1, foreign("1", "a", "done"));
+        FAILING.add("old");
+        receive("payments", done, at(5001, 1, foreign("2", "a", "old")));
+        receive("payments", done, at(0, 1, foreign("3", "a", "new")));
+
+        assertThat(Effects.all()).containsExactly("done");
+        assertThat(Effects.strings("SELECT id FROM outbox_waiting"))
+                .as("only the new record is parked behind the quarantined one")
+                .hasSize(1);
+        fixAndRepublish();
+
+        assertThat(Effects.all()).containsExactly("done", "old", "new");
+    }
+
     /** Without offsets, a1 cannot be told from a redelivery. */
     @Test
     void anEventDoesNotPassAnEarlierOneThatIsParkedBehindALaterOne() {
