@@ -29,6 +29,11 @@ final class ConnectJson {
 
     private ConnectJson() {}
 
+    /** Recognises an envelope, or an object in a string, by its beginning. */
+    static boolean seemsWrapped(byte[] value) {
+        return startsWith(value, "{\"schema\":{\"type\":") || startsWith(value, "\"{");
+    }
+
     /** Empty for the converter's null. What the converter has not written is returned as it is. */
     static Optional<byte[]> unwrap(byte[] written) {
         if (Stream.of("{\"schema\":", "\"", "null").noneMatch(start -> startsWith(written, start))) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -51,6 +52,7 @@ public final class Dispatcher {
     private final Invoker invoker;
     private final Optional<Tenancy> tenancy;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final Set<String> warnedOfConnectJson = ConcurrentHashMap.newKeySet();
 
     Dispatcher(
             Map<String, Consumers> channels,
@@ -133,7 +135,7 @@ public final class Dispatcher {
     public Selection select(String channel, String consumer, Envelope received, TenantScope tenant, Attempt attempt) {
         Consumers all = of(channel);
         List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
-        Envelope event = foreign(channel).open(unwrap(received));
+        Envelope event = open(channel, unwrap(received));
         Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
         methods.forEach(
                 each -> select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));
@@ -166,6 +168,20 @@ public final class Dispatcher {
     /** For work that opens the persistence context, whose callbacks may use request-scoped beans. */
     public boolean inRequest(BooleanSupplier work) {
         return invoker.requests().within(work::getAsBoolean);
+    }
+
+    /** A class that is read from Kafka Connect's envelope would silently have empty fields. */
+    private Envelope open(String channel, Envelope event) {
+        ForeignFormat format = foreign(channel);
+        if (format.overlooksConnectJson(event) && warnedOfConnectJson.add(channel)) {
+            ConsumerLog.CONNECTOR_WARNING.log(
+                    null,
+                    channel,
+                    "a payload is still wrapped by Kafka Connect's JsonConverter. Set '"
+                            + ConsumerSettings.key(channel, ForeignFormat.CONNECT_JSON)
+                            + "' to true to unwrap it, or to false if they read it as it is.");
+        }
+        return format.open(event);
     }
 
     /** A structured CloudEvent has attributes of its own, which lack a derived tenant. */

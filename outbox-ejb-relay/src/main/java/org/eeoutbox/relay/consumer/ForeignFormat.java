@@ -21,9 +21,10 @@ import org.eeoutbox.internal.consumer.RecordMetadata;
  * repaired header takes effect. It is {@linkplain #open opened} only for the call, so its copy and its aggregate depend on no setting.
  *
  * @param headers the name of the header that holds an attribute, by attribute
- * @param connectJson whether keys, values and those headers may have been written by Kafka Connect's JsonConverter
+ * @param connectJson whether keys, values and those headers may have been written by Kafka Connect's JsonConverter;
+ *     empty if that is not set
  */
-public record ForeignFormat(String channel, Map<String, String> headers, boolean connectJson) {
+public record ForeignFormat(String channel, Map<String, String> headers, Optional<Boolean> connectJson) {
 
     static final String ID_HEADER = "id-header";
     static final String TYPE_HEADER = "type-header";
@@ -36,17 +37,27 @@ public record ForeignFormat(String channel, Map<String, String> headers, boolean
 
     /** Leaves every message as it is. */
     static ForeignFormat none(String channel) {
-        return new ForeignFormat(channel, Map.of(), false);
+        return new ForeignFormat(channel, Map.of(), Optional.of(false));
     }
 
     static ForeignFormat read(ConfigReader config, String channel) {
         Map<String, String> headers = new HashMap<>();
         SETTINGS.forEach((attribute, setting) ->
                 config.text(ConsumerSettings.key(channel, setting)).ifPresent(name -> headers.put(attribute, name)));
-        return new ForeignFormat(
-                channel,
-                Map.copyOf(headers),
-                config.flag(ConsumerSettings.key(channel, CONNECT_JSON), !headers.isEmpty()));
+        String key = ConsumerSettings.key(channel, CONNECT_JSON);
+        return new ForeignFormat(channel, Map.copyOf(headers), config.text(key).map(set -> config.flag(key, false)));
+    }
+
+    private boolean unwraps() {
+        return connectJson.orElse(!headers.isEmpty());
+    }
+
+    /** Whether an event seems to come from Kafka Connect, and nothing says what to do about that. */
+    boolean overlooksConnectJson(Envelope event) {
+        return connectJson.isEmpty()
+                && !unwraps()
+                && event.payload() instanceof byte[] value
+                && ConnectJson.seemsWrapped(value);
     }
 
     /**
@@ -86,7 +97,7 @@ public record ForeignFormat(String channel, Map<String, String> headers, boolean
     }
 
     private Optional<String> plain(String text) {
-        return connectJson
+        return unwraps()
                 ? ConnectJson.unwrap(text.getBytes(UTF_8)).map(bytes -> new String(bytes, UTF_8))
                 : Optional.of(text);
     }
@@ -99,7 +110,7 @@ public record ForeignFormat(String channel, Map<String, String> headers, boolean
                 throw missing(metadata, attribute, header);
             }
         });
-        if (!connectJson) {
+        if (!unwraps()) {
             return event;
         }
         return new Envelope(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ForeignFormatTest {
 
-    private static final ForeignFormat BY_ID = new ForeignFormat("orders", Map.of("id", "id"), true);
+    private static final ForeignFormat BY_ID = new ForeignFormat("orders", Map.of("id", "id"), Optional.empty());
 
     private static Envelope record(byte[] key, String header, byte[] value) {
         return new Envelope(
@@ -112,7 +113,7 @@ class ForeignFormatTest {
 
     @Test
     void aHeaderWithThePrefixOfAnAttributeSurvivesParking() {
-        ForeignFormat byType = new ForeignFormat("orders", Map.of("type", "ce_type"), false);
+        ForeignFormat byType = new ForeignFormat("orders", Map.of("type", "ce_type"), Optional.of(false));
 
         Envelope copy = parked(byType.identify(record(null, "ce_type", "paid".getBytes(UTF_8))));
 

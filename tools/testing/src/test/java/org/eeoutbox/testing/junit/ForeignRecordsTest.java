@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
@@ -38,6 +40,11 @@ import org.junit.jupiter.api.Test;
         beans = ForeignRecordsTest.App.class,
         config = {
             "outbox.attempts.max=1",
+            "mp.messaging.incoming.unset.connector=smallrye-kafka",
+            "mp.messaging.incoming.on.connector=smallrye-kafka",
+            "mp.messaging.incoming.off.connector=smallrye-kafka",
+            "outbox.consumer.on.connect-json=true",
+            "outbox.consumer.off.connect-json=false",
             "mp.messaging.incoming.orders.connector=smallrye-kafka",
             "outbox.consumer.orders.id-header=id",
             "outbox.consumer.orders.type-header=eventType",
@@ -52,6 +59,26 @@ public class ForeignRecordsTest {
 
         @ConsumedEvent(type = "Deleted")
         public record Deleted() {}
+
+        public record Item(String item) {}
+
+        @ApplicationScoped
+        public static class Stock {
+            @Incoming("unset")
+            public void unset(Item event) {
+                Effects.add("unset " + event.item());
+            }
+
+            @Incoming("on")
+            public void on(Item event) {
+                Effects.add("on " + event.item());
+            }
+
+            @Incoming("off")
+            public void off(Item event) {
+                Effects.add("off " + event.item());
+            }
+        }
 
         @ApplicationScoped
         public static class Billing {
@@ -181,6 +208,26 @@ public class ForeignRecordsTest {
         outbox.redeliver();
 
         assertThat(Effects.all()).containsExactly("test tea -1", "42 deleted null");
+    }
+
+    @Test
+    void aChannelThatDoesNotSayWhetherToUnwrapWarnsOnce() {
+        String wrapped = new String(converted("{\"item\":\"tea\"}"), UTF_8);
+        List<String> log = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.consumer");
+        logger.setFilter(line -> !log.add(line.getMessage()));
+        try {
+            List.of("unset", "unset", "on", "off").forEach(channel -> outbox.receive(channel, "any", wrapped));
+
+            assertThat(Effects.all()).containsExactly("unset null", "unset null", "on tea", "off null");
+            assertThat(log)
+                    .filteredOn(line -> line.contains("JsonConverter"))
+                    .singleElement()
+                    .asString()
+                    .contains("OUTBOX-345", "outbox.consumer.unset.connect-json");
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     private static void receive(Nodes.Node node, List<Envelope> records) {
