@@ -5,56 +5,48 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Flow;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.eeoutbox.internal.connector.Receiver.Recovery;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
 
 /**
  * Feeds one subscriber from a broker, and replaces a failed client until it is cancelled. The loop's thread never runs the
  * subscriber, which may block and must stay out of the client's transaction; a second thread does. Thread-safe.
  *
+ * <p>Not every server has Reactive Streams, so a connector wraps the loop in its own {@code Subscription}.
+ *
  * @param <M> the connector's message
  */
-public final class ReceiveLoop<M> implements Subscription {
+public final class ReceiveLoop<M> implements Flow.Subscription {
 
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
     private final Receiver<M> receiver;
-    private final Subscriber<? super M> subscriber;
+    private final Consumer<Throwable> onError;
     private final StatusReporter status;
     private final Demand<M> demand;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile @Nullable ExecutorService delivery;
     private volatile @Nullable Thread thread;
 
-    private ReceiveLoop(Receiver<M> receiver, Subscriber<? super M> subscriber, StatusReporter status) {
+    /**
+     * Creates a loop, which receives nothing before {@link #start}.
+     *
+     * @param receiver the connector's part
+     * @param onNext the subscriber's method for messages
+     * @param onError the subscriber's method for an invalid request
+     * @param status from {@link IncomingChannels#register}
+     */
+    public ReceiveLoop(Receiver<M> receiver, Consumer<M> onNext, Consumer<Throwable> onError, StatusReporter status) {
         this.receiver = receiver;
-        this.subscriber = subscriber;
+        this.onError = onError;
         this.status = status;
         this.demand = new Demand<>(
-                receiver,
-                subscriber::onNext,
-                task -> Objects.requireNonNull(delivery).execute(task));
-    }
-
-    /**
-     * Hands a subscriber its subscription. Nothing is received before {@link #start}.
-     *
-     * @param <M> the connector's message
-     * @param receiver the connector's part
-     * @param subscriber gets the messages
-     * @param status from {@link IncomingChannels#register}
-     * @return the subscription
-     */
-    public static <M> ReceiveLoop<M> subscribe(
-            Receiver<M> receiver, Subscriber<? super M> subscriber, StatusReporter status) {
-        ReceiveLoop<M> loop = new ReceiveLoop<>(receiver, subscriber, status);
-        subscriber.onSubscribe(loop);
-        return loop;
+                receiver, onNext, task -> Objects.requireNonNull(delivery).execute(task));
     }
 
     /**
@@ -93,8 +85,7 @@ public final class ReceiveLoop<M> implements Subscription {
             demand.request(count);
         } else {
             cancel();
-            subscriber.onError(
-                    new IllegalArgumentException("A request must be positive (Reactive Streams, rule 3.9)."));
+            onError.accept(new IllegalArgumentException("A request must be positive (Reactive Streams, rule 3.9)."));
         }
     }
 
