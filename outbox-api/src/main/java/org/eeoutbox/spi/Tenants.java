@@ -73,6 +73,16 @@ public interface Tenants {
     void runAs(String tenant, Runnable call);
 
     /**
+     * Prepares a consumer's transaction for its tenant, for example by setting the variable that a row-level security
+     * policy reads. Called inside {@link #runAs} and in the transaction, before the inbox and the consumer's method
+     * use it. It is called once for a transaction, also if a batch of events shares it. If it throws, the consumer is
+     * not called, the transaction is rolled back and the event is kept.
+     *
+     * @param tenant the current tenant
+     */
+    default void afterBegin(String tenant) {}
+
+    /**
      * Finds the tenant of an event that carries none: one that is older than this bean, or from another producer.
      * Keep it fast, since it is also called on the connector's thread when a message arrives.
      *
