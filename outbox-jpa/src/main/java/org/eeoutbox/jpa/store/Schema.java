@@ -46,7 +46,7 @@ public final class Schema {
     private final Optional<Runnable> generation;
     private volatile Dialect dialect;
     private volatile Origin origin;
-    private volatile Tenancy tenancy;
+    private volatile TableRouting routing;
     private volatile CaptureTarget target;
     private volatile boolean ignoresOtherSchemas;
 
@@ -153,9 +153,9 @@ public final class Schema {
                         ? new OutboxStoreException(problem.get())
                         : new OutboxConfigurationException(problem.get());
             }
-            tenancy = Tenancy.of(connection, candidate, names, ignoresOtherSchemas ? Set.of() : channels);
+            routing = TableRouting.of(connection, candidate, names, ignoresOtherSchemas ? Set.of() : channels);
             origin = Origin.of(connection, candidate, names);
-            target = new CaptureTarget(connection, candidate, tenancy.captureNames());
+            target = new CaptureTarget(connection, candidate, routing.captureNames());
             compareShards(connection);
             dialect = candidate;
             return candidate;
@@ -167,19 +167,19 @@ public final class Schema {
     /** The schema in which the tables were found at startup. */
     public String home() {
         dialect();
-        return tenancy.home();
+        return routing.home();
     }
 
     /** How statements reach the tables; throws as {@link #dialect()} does. */
     public SqlContext context() {
         dialect();
-        return tenancy.relay();
+        return routing.relay();
     }
 
     /** The same for capture. */
     public SqlContext captureContext() {
         dialect();
-        return tenancy.capture();
+        return routing.capture();
     }
 
     /** The tables in which capture's rows are expected. */
@@ -191,7 +191,7 @@ public final class Schema {
     /** The same as {@link #context()} for the inbox. */
     public SqlContext inboxContext() {
         dialect();
-        return tenancy.inbox();
+        return routing.inbox();
     }
 
     /** The same for the relay's data source, which is checked once by {@link #requireSame}. */
@@ -262,14 +262,14 @@ public final class Schema {
     /** Changes no number as part of an application's transaction, which may be rolled back; a relay will do it. */
     private void compareShards(Connection connection) throws SQLException {
         for (String channel : channels) {
-            int there = ShardNumbers.of(tenancy.relay().on(connection), channel, shards);
+            int there = ShardNumbers.of(routing.relay().on(connection), channel, shards);
             if (there != shards) {
                 try (Connection allowed = relay.getConnection()) {
                     origin.requireSame(allowed);
                     if (!allowed.getAutoCommit()) {
                         throw ShardNumbers.refusal(channel, there, shards);
                     }
-                    ShardNumbers.require(tenancy.relay().on(allowed), channel, shards);
+                    ShardNumbers.require(routing.relay().on(allowed), channel, shards);
                 }
             }
         }

@@ -21,15 +21,15 @@ import org.jspecify.annotations.NullMarked;
  * may be stored with the tenant.
  */
 @NullMarked
-record Tenancy(String home, SqlContext relay, SqlContext capture, SqlContext inbox, TableNames captureNames) {
+record TableRouting(String home, SqlContext relay, SqlContext capture, SqlContext inbox, TableNames captureNames) {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
-    static Tenancy of(Connection connection, Dialect dialect, TableNames names, Set<String> channels)
+    static TableRouting of(Connection connection, Dialect dialect, TableNames names, Set<String> channels)
             throws SQLException {
         SqlContext configured = new SqlContext(dialect, names);
         if (names.schema() != null) {
-            return new Tenancy(names.schema(), configured, configured, configured, names);
+            return new TableRouting(names.schema(), configured, configured, configured, names);
         }
         String home = dialect.schemaOf(connection, names.value("outbox_event"));
         // A schema whose name cannot be quoted, or that has only some of the tables, cannot be named in statements.
@@ -50,7 +50,7 @@ record Tenancy(String home, SqlContext relay, SqlContext capture, SqlContext inb
                             + " connection's current schema, but this application publishes only those in '" + home
                             + "'. Run a relay for every schema, or set " + TableNames.SCHEMA_KEY
                             + " to use one outbox.");
-            return new Tenancy(home, relay, configured, configured, names);
+            return new TableRouting(home, relay, configured, configured, names);
         }
         if (others.containsValue(List.of())) {
             LOG.log(
@@ -59,7 +59,7 @@ record Tenancy(String home, SqlContext relay, SqlContext capture, SqlContext inb
                             + " New events are stored in '" + home + "'; rows in those tables are neither published nor"
                             + " removed. See \"Schema per tenant\" in docs/databases.md.");
         }
-        return new Tenancy(
+        return new TableRouting(
                 home, relay, relay, configured, qualified == null || relay.equals(configured) ? names : qualified);
     }
 
