@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Utf8;
 
@@ -183,7 +184,7 @@ public record ReceivedEvent(String id, Optional<Position> position, Optional<Str
         return subject != null
                         && tenant != null
                         && orEmpty(attributes.apply("source")).endsWith(TenantNames.source("", tenant))
-                ? TenantNames.qualify(tenant, subject)
+                ? QualifiedId.of(tenant, subject).stored()
                 : subject;
     }
 

@@ -2,7 +2,7 @@ package org.eeoutbox.operations;
 
 import static java.util.Objects.requireNonNull;
 
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 
 /**
  * An aggregate within a channel: what order is promised for.
@@ -24,7 +24,10 @@ public record AggregateKey(String channel, String type, String id) {
      * @throws org.eeoutbox.OutboxOperationException if no tenant can have that name
      */
     public static AggregateKey ofTenant(String tenant, String channel, String type, String id) {
-        return new AggregateKey(channel, type, TenantNames.qualify(Texts.tenant(tenant), requireNonNull(id, "id")));
+        return new AggregateKey(
+                channel,
+                type,
+                QualifiedId.of(Texts.tenant(tenant), requireNonNull(id, "id")).stored());
     }
 
     /**

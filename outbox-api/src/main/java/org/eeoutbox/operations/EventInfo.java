@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 
 /**
  * All about one event but what it carries.
@@ -105,10 +105,7 @@ public record EventInfo(
      * @return such as {@code 42} for {@code acme/42}
      */
     public String plainAggregateId() {
-        return tenant.map(TenantNames::prefix)
-                .filter(aggregate.id()::startsWith)
-                .map(prefix -> aggregate.id().substring(prefix.length()))
-                .orElse(aggregate.id());
+        return QualifiedId.parse(aggregate.id(), tenant).plain();
     }
 
     /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +37,7 @@ public final class AggregateGate<T> {
      */
     public static @Nullable String aggregateOf(EventMetadata event) {
         String key = keyOf(event);
-        return key == null
-                ? null
-                : event.tenant().map(tenant -> TenantNames.qualify(tenant, key)).orElse(key);
+        return key == null ? null : new QualifiedId(event.tenant(), key).stored();
     }
 
     /**

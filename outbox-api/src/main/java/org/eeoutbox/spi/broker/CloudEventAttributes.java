@@ -9,6 +9,7 @@ import java.util.zip.CRC32C;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.SharedPayload;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 
 /**
@@ -93,7 +94,7 @@ public final class CloudEventAttributes {
                         .orElse(source));
         to.accept("type", message.type());
         to.accept("time", event.occurredAt().toString());
-        to.accept("subject", TenantNames.plainId(message));
+        to.accept("subject", QualifiedId.of(message).plain());
         to.accept("aggregatetype", message.aggregateType());
         to.accept("schemaversion", Integer.toString(message.version()));
         to.accept("partitionkey", message.aggregateId());

@@ -14,7 +14,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.wiring.CurrentStore;
@@ -88,10 +88,7 @@ public class Cancellations implements OutboxSchedule {
                     + channel + "'. The channels are " + config.channels() + ".");
         }
         Scope scope = stores.get(() -> "The event " + type + " was cancelled");
-        String id = scope.tenant()
-                .map(tenant -> TenantNames.qualify(tenant, like))
-                .orElse(like)
-                .aggregateId();
+        String id = QualifiedId.qualify(scope.tenant(), like).aggregateId();
         int stored = delete(scope, new AggregateKey(channel, like.aggregateType(), id), type);
         int unwritten = registry.getResource(TransactionCapture.class) instanceof TransactionCapture fired
                 ? fired.cancel(new Aggregate(channel, like.aggregateType(), id), type)

@@ -24,7 +24,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.jpa.wiring.CurrentStore;
@@ -173,9 +173,7 @@ public class Capture implements Outbox {
 
     private UUID add(OutboxMessage given) {
         Scope scope = stores.get(() -> "The event " + given.type() + " was fired");
-        OutboxMessage plain = headerProviders.addTo(given);
-        OutboxMessage message =
-                scope.tenant().map(tenant -> TenantNames.qualify(tenant, plain)).orElse(plain);
+        OutboxMessage message = QualifiedId.qualify(scope.tenant(), headerProviders.addTo(given));
         SizeLimit.check(message, config.maxPayloadBytes());
         String channel = message.channel().orElse(config.defaultChannel());
         if (!config.channels().contains(channel)) {

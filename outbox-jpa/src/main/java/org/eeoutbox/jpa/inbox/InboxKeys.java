@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -109,7 +109,8 @@ final class InboxKeys {
 
     /** Hashed, since the key may have the greatest length already. */
     private static String ofTenant(String key, String tenant) {
-        return TenantNames.qualify(tenant, "@" + UUID.nameUUIDFromBytes(key.getBytes(UTF_8)));
+        return QualifiedId.of(tenant, "@" + UUID.nameUUIDFromBytes(key.getBytes(UTF_8)))
+                .stored();
     }
 
     private static Position tenantMarker(String key) {

@@ -1,16 +1,12 @@
 package org.eeoutbox.jpa.inbox;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Optional;
-import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.jspecify.annotations.NullMarked;
@@ -58,15 +54,10 @@ record Recipient(Schema schema, Optional<String> tenant) {
     }
 
     private static Position qualify(Position position, String tenant) {
-        String plain = position.aggregateId();
-        if (plain.startsWith(TenantNames.prefix(tenant))) {
+        if (QualifiedId.belongsTo(position.aggregateId(), tenant)) {
             return position;
         }
-        String id = TenantNames.qualify(tenant, plain);
-        if (id.length() > OutboxMessage.MAX_AGGREGATE_ID) {
-            id = TenantNames.qualify(
-                    tenant, UUID.nameUUIDFromBytes(plain.getBytes(UTF_8)).toString());
-        }
+        String id = QualifiedId.of(tenant, position.aggregateId()).storedOrHashed();
         return new Position(
                 position.source(), position.aggregateType(), id, position.sequence(), position.previousSequence());
     }

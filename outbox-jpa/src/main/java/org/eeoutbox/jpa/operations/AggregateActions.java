@@ -15,10 +15,10 @@ final class AggregateActions {
 
     private AggregateActions() {}
 
-    static Decision release(Session session, AggregateKey aggregate, Tenancy tenancy) throws SQLException {
+    static Decision release(Session session, AggregateKey aggregate, TenantUse tenants) throws SQLException {
         Optional<UUID> block = Blocks.lock(session, aggregate);
         if (block.isEmpty()) {
-            return standsAtNothing(session, aggregate, tenancy);
+            return standsAtNothing(session, aggregate, tenants);
         }
         UUID id = block.get();
         Optional<Row> row = Finder.live(session.sql(), id);
@@ -47,10 +47,10 @@ final class AggregateActions {
                 : done(aggregate, id, "Event " + id + " will be retried " + soon + ", followed by its successors.");
     }
 
-    static Decision skip(Session session, AggregateKey aggregate, UUID event, Tenancy tenancy) throws SQLException {
+    static Decision skip(Session session, AggregateKey aggregate, UUID event, TenantUse tenants) throws SQLException {
         Optional<UUID> block = Blocks.lock(session, aggregate);
         if (block.isEmpty()) {
-            return standsAtNothing(session, aggregate, tenancy);
+            return standsAtNothing(session, aggregate, tenants);
         }
         UUID id = block.get();
         if (!id.equals(event)) {
@@ -69,15 +69,15 @@ final class AggregateActions {
                 .skipping(copy);
     }
 
-    private static Decision standsAtNothing(Session session, AggregateKey aggregate, Tenancy tenancy)
+    private static Decision standsAtNothing(Session session, AggregateKey aggregate, TenantUse tenants)
             throws SQLException {
-        NavigableSet<String> owners = Tenancy.owners(session.sql(), "outbox_blocked", aggregate);
-        if (!owners.isEmpty() && tenancy.isInUse(session.sql())) {
+        NavigableSet<String> owners = TenantRows.owners(session.sql(), "outbox_blocked", aggregate);
+        if (!owners.isEmpty() && tenants.isInUse(session.sql())) {
             return notDone(
                     aggregate,
                     null,
                     "The aggregate " + aggregate + " is not blocked. Name its tenant if you mean one of "
-                            + Tenancy.list(owners) + ".");
+                            + TenantRows.list(owners) + ".");
         }
         return notDone(
                 aggregate,

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
@@ -31,7 +32,8 @@ final class AggregateEraser {
     private final Audit audit;
     private final Intent intent;
     private final AggregateKey aggregate;
-    private final ErasedId id;
+    private final boolean amongTenants;
+    private final QualifiedId id;
     private final AggregateRows own;
     private DetachedHistory detached = DetachedHistory.ABSENT;
 
@@ -40,12 +42,14 @@ final class AggregateEraser {
 
     private final Map<String, Long> erased = new TreeMap<>();
 
-    AggregateEraser(Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate, ErasedId id) {
+    AggregateEraser(
+            Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate, boolean amongTenants) {
         this.transactions = transactions;
         this.audit = audit;
         this.intent = intent;
         this.aggregate = aggregate;
-        this.id = id;
+        this.amongTenants = amongTenants;
+        this.id = amongTenants ? QualifiedId.parse(aggregate.id()) : new QualifiedId(Optional.empty(), aggregate.id());
         this.own = new AggregateRows(aggregate, id.plain());
     }
 
@@ -61,7 +65,7 @@ final class AggregateEraser {
         if (obstacle.isPresent()) {
             return refuse(obstacle.get(), found);
         }
-        Namesakes namesakes = step(session -> Namesakes.find(session.sql(), id, keys, hasRows));
+        Namesakes namesakes = step(session -> Namesakes.find(session.sql(), id, amongTenants, keys, hasRows));
         String elsewhere = otherChannels + namesakes.advice();
         boolean tenantOmitted = !namesakes.tenants().isEmpty();
         if (tenantOmitted && !hasRows) {

@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.operations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.EventCriteria;
 
 /** The condition of a statement, from fixed texts and parameters only. */
@@ -14,12 +14,9 @@ final class Conditions {
 
     static Conditions of(EventCriteria criteria) {
         String since = "e." + Place.of(criteria.state()).since();
-        Optional<String> storedId = criteria.aggregateId()
-                .map(id -> criteria.tenant()
-                        .map(tenant -> TenantNames.qualify(tenant, id))
-                        .orElse(id));
+        Optional<String> storedId = criteria.aggregateId().map(id -> new QualifiedId(criteria.tenant(), id).stored());
         return new Conditions()
-                .and(Tenancy.ID_MATCHES, criteria.tenant().map(Tenancy::idsOf))
+                .and(TenantRows.ID_MATCHES, criteria.tenant().map(TenantRows::idsOf))
                 .and("e.channel = ?", criteria.channel())
                 .and("e.aggregatetype = ?", criteria.aggregateType())
                 .and("e.aggregateid = ?", storedId)

@@ -96,7 +96,7 @@ final class EventActions {
                 .skipping(copy);
     }
 
-    static Decision repair(Session session, UUID id, Repair repair, Tenancy tenancy) throws SQLException {
+    static Decision repair(Session session, UUID id, Repair repair, TenantUse tenants) throws SQLException {
         if (Finder.content(session.sql(), id)
                 .filter(stored -> labelsClearTextAsEncrypted(repair, stored))
                 .isPresent()) {
@@ -129,7 +129,7 @@ final class EventActions {
         if (repair.headers().isPresent()) {
             Map<String, String> merged = new ParkedCopies(session.sql())
                     .repairedHeaders(row.get().info(), repair.headers().get());
-            merged = new RepairedTenant(session.sql(), tenancy, row.get().info()).addTo(merged);
+            merged = new RepairedTenant(session.sql(), tenants, row.get().info()).addTo(merged);
             // Checks their size again.
             Map<String, String> headers = Repair.headers(merged).headers().orElseThrow();
             assignments.add("headers = ?");

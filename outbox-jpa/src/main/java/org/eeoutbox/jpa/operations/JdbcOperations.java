@@ -27,12 +27,12 @@ final class JdbcOperations implements OutboxOperations {
 
     private final Transactions transactions;
     private final Audit audit;
-    private final Tenancy tenancy;
+    private final TenantUse tenants;
 
-    JdbcOperations(Transactions transactions, Audit audit, Tenancy tenancy) {
+    JdbcOperations(Transactions transactions, Audit audit, TenantUse tenants) {
         this.transactions = transactions;
         this.audit = audit;
-        this.tenancy = tenancy;
+        this.tenants = tenants;
     }
 
     @Override
@@ -73,7 +73,7 @@ final class JdbcOperations implements OutboxOperations {
 
     @Override
     public Outcome repair(UUID id, Repair repair, Intent intent) {
-        return decide("repair", "event " + id, intent, session -> EventActions.repair(session, id, repair, tenancy));
+        return decide("repair", "event " + id, intent, session -> EventActions.repair(session, id, repair, tenants));
     }
 
     @Override
@@ -92,7 +92,7 @@ final class JdbcOperations implements OutboxOperations {
                 "release",
                 storable(aggregate).toString(),
                 intent,
-                session -> AggregateActions.release(session, aggregate, tenancy));
+                session -> AggregateActions.release(session, aggregate, tenants));
     }
 
     @Override
@@ -101,7 +101,7 @@ final class JdbcOperations implements OutboxOperations {
                 "skip",
                 storable(aggregate).toString(),
                 intent,
-                session -> AggregateActions.skip(session, aggregate, event, tenancy));
+                session -> AggregateActions.skip(session, aggregate, event, tenants));
     }
 
     private static AggregateKey storable(AggregateKey aggregate) {
@@ -133,9 +133,8 @@ final class JdbcOperations implements OutboxOperations {
     @Override
     public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
         storable(aggregate);
-        ErasedId id =
-                transactions.run("erase the aggregate", session -> ErasedId.of(session.sql(), tenancy, aggregate.id()));
-        return new AggregateEraser(transactions, audit, intent, aggregate, id).run(includeUnpublished);
+        boolean amongTenants = transactions.run("erase the aggregate", session -> tenants.isInUse(session.sql()));
+        return new AggregateEraser(transactions, audit, intent, aggregate, amongTenants).run(includeUnpublished);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
@@ -20,10 +21,11 @@ import org.jspecify.annotations.NullMarked;
 record Namesakes(NavigableSet<String> tenants, boolean withoutTenant) {
 
     /** {@code keys} are the aggregate's keys on all of its channels. */
-    static Namesakes find(Sql sql, ErasedId id, List<AggregateKey> keys, boolean hasRows) throws SQLException {
+    static Namesakes find(Sql sql, QualifiedId id, boolean amongTenants, List<AggregateKey> keys, boolean hasRows)
+            throws SQLException {
         NavigableSet<String> tenants = new TreeSet<>();
         // Also for an id that looks qualified, since a plain one may contain a slash.
-        if (id.amongTenants()) {
+        if (amongTenants) {
             List<String> tables = new ArrayList<>(UnpublishedEvents.TABLES);
             tables.addAll(List.of(AggregateRows.COUNTER, AggregateRows.INBOX));
             addOwners(sql, tables, keys, tenants);
@@ -39,7 +41,7 @@ record Namesakes(NavigableSet<String> tenants, boolean withoutTenant) {
             throws SQLException {
         for (String table : tables) {
             for (AggregateKey key : table.equals(AggregateRows.INBOX) ? keys.subList(0, 1) : keys) {
-                to.addAll(Tenancy.owners(sql, table, key));
+                to.addAll(TenantRows.owners(sql, table, key));
             }
         }
     }
@@ -62,7 +64,7 @@ record Namesakes(NavigableSet<String> tenants, boolean withoutTenant) {
         return (tenants.isEmpty()
                         ? ""
                         : " These tenants have an aggregate with this type and ID, which is kept: "
-                                + Tenancy.list(tenants) + ". To erase one, name its tenant.")
+                                + TenantRows.list(tenants) + ". To erase one, name its tenant.")
                 + (withoutTenant
                         ? " Rows without a tenant have this type and ID too. If that is the same aggregate, also erase"
                                 + " it without naming a tenant."

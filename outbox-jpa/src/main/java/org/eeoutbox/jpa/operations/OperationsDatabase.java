@@ -46,7 +46,7 @@ public final class OperationsDatabase {
      */
     public OutboxOperations as(String actor, boolean withTenants) {
         schema.dialect();
-        return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")), new Tenancy(withTenants));
+        return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")), new TenantUse(withTenants));
     }
 
     /** Like {@link #as(String)}, for the read-only views. */
@@ -66,6 +66,6 @@ public final class OperationsDatabase {
 
     /** Whether a sample of the stored events shows that the application has tenants. */
     public boolean hasTenants() {
-        return transactions.run("look for tenants", session -> new Tenancy(false).isInUse(session.sql()));
+        return transactions.run("look for tenants", session -> new TenantUse(false).isInUse(session.sql()));
     }
 }

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.Waiting;
@@ -69,7 +69,7 @@ enum Place {
     private String select(Syntax syntax, String error) {
         return "SELECT e.id, e.channel, e.aggregatetype, e.aggregateid, e.type, e.schema_version, e.sequence, "
                 + syntax.byteLength("e.payload") + ", e.occurred_at, e.shard, e.position, e." + since
-                + own.formatted(error) + ", " + Tenancy.HAS_TENANT + " AS has_tenant FROM " + table + " e";
+                + own.formatted(error) + ", " + TenantRows.HAS_TENANT + " AS has_tenant FROM " + table + " e";
     }
 
     Row row(Sql sql, ResultSet row) throws SQLException {
@@ -87,7 +87,9 @@ enum Place {
                         ? Optional.of(new EventInfo.Waiting(reason(row), Optional.ofNullable(sql.instant(row, 17))))
                         : Optional.empty(),
                 failure(row),
-                row.getInt("has_tenant") == 1 ? TenantNames.tenantIn(row.getString(4)) : Optional.empty());
+                row.getInt("has_tenant") == 1
+                        ? QualifiedId.parse(row.getString(4)).tenant()
+                        : Optional.empty());
         return new Row(info, row.getInt(10), row.getLong(11));
     }
 

@@ -5,7 +5,7 @@ import static org.eeoutbox.jpa.operations.AggregateRows.ERASED;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class Redaction {
     private final Pattern inRowsWithoutTenant;
 
     /** {@code shared} says whether other tenants may have an aggregate with the same plain id. */
-    Redaction(ErasedId id, boolean shared) {
+    Redaction(QualifiedId id, boolean shared) {
         this.tenant = id.tenant();
         this.shared = shared;
         String plain = id.plain();
@@ -35,7 +35,7 @@ final class Redaction {
         String word = numeric ? "(?<!(?-i:[A-Z]{2})-|\\d[-.:])" + plain + "(?![-.:]\\d)" : Pattern.quote(plain);
         String name = "[\\p{L}\\p{N}_.%-]";
         String qualified = tenant.map(
-                        own -> "(?<!" + name + ")(?-i:" + Pattern.quote(TenantNames.prefix(own)) + ")" + word)
+                        own -> "(?<!" + name + ")(?-i:" + Pattern.quote(QualifiedId.prefix(own)) + ")" + word)
                 .orElse(NEVER);
         String ofOthers = "(?<!/|" + name + ")" + name + "++/" + word;
         this.inOwnRows = pattern(qualified, NEVER, word);
@@ -66,7 +66,8 @@ final class Redaction {
         if (!shared) {
             return inOwnRows;
         }
-        Optional<String> owner = Optional.ofNullable(about).flatMap(TenantNames::tenantIn);
+        Optional<String> owner =
+                Optional.ofNullable(about).flatMap(id -> QualifiedId.parse(id).tenant());
         if (owner.isEmpty()) {
             return inRowsWithoutTenant;
         }

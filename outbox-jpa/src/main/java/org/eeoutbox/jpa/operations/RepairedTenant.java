@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * which the event's shard, sequence and block depend.
  */
 @NullMarked
-record RepairedTenant(Sql sql, Tenancy tenancy, EventInfo event) {
+record RepairedTenant(Sql sql, TenantUse tenants, EventInfo event) {
 
     private static final String OF_COPY = "ce." + TenantNames.ATTRIBUTE;
 
@@ -29,16 +30,17 @@ record RepairedTenant(Sql sql, Tenancy tenancy, EventInfo event) {
         Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
         boolean parked = ParkingChannel.parse(event.aggregate().channel()).isPresent();
         String id = event.aggregate().id();
+        Optional<String> named = QualifiedId.parse(id).tenant();
         boolean damaged = column.isPresent() && stored.isEmpty();
         // A copy that waits behind an event without a tenant has its tenant in the headers only.
         Optional<String> tenant = damaged
-                ? tenancy.of(sql, id)
+                ? (named.isPresent() && tenants.isInUse(sql) ? named : Optional.empty())
                 : Optional.ofNullable(stored.get(parked ? OF_COPY : TenantNames.ATTRIBUTE))
                         .filter(name -> TenantNames.whyInvalid(name).isEmpty())
                         .filter(name -> parked || event.tenant().isPresent());
         for (String name : parked ? List.of(OF_COPY, TenantNames.ATTRIBUTE) : List.of(TenantNames.ATTRIBUTE)) {
             String value = given.getOrDefault(name, "");
-            if (TenantNames.tenantIn(id).equals(Optional.of(value))) {
+            if (named.equals(Optional.of(value))) {
                 tenant = Optional.of(value);
             } else if (!value.isEmpty() && !value.equals(stored.get(name))) {
                 throw anotherTenant(name);

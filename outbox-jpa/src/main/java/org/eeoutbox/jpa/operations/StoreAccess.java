@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
-import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -92,7 +92,7 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
 
     /** An id that names a tenant may also be a plain id of the current one, which its users can choose. */
     private void requireUnambiguous(AggregateKey key, String current, String actor) {
-        if (!key.id().startsWith(TenantNames.prefix(current))) {
+        if (!QualifiedId.belongsTo(key.id(), current)) {
             throw new OutboxOperationException("Nothing was changed, because the aggregate's ID names another tenant"
                     + " than the current one. For the current tenant's aggregate, pass that ID to"
                     + " AggregateKey.ofTenant. For the other one, choose its store by name.");
@@ -146,7 +146,9 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
             return new Target(named(chosen.orElse(Tenants.DEFAULT_STORE)), actor, withTenants, Optional.empty());
         }
         Optional<String> named = subject.tenant()
-                .or(() -> subject.aggregateId().flatMap(TenantNames::tenantIn).filter(this::isTenant));
+                .or(() -> subject.aggregateId()
+                        .flatMap(id -> QualifiedId.parse(id).tenant())
+                        .filter(this::isTenant));
         Store store = named.or(() -> current).map(this::of).orElseGet(stores::defaultStore);
         return new Target(store, actor, true, named.isPresent() ? Optional.empty() : current);
     }

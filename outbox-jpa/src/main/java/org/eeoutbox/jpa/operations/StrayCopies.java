@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
@@ -37,16 +38,16 @@ final class StrayCopies {
             }
             String id = key.id();
             for (String table : UnpublishedEvents.TABLES) {
-                ofOthers.addAll(find(sql, table, key, id, name -> !id.startsWith(TenantNames.prefix(name))));
+                ofOthers.addAll(find(sql, table, key, id, name -> !QualifiedId.belongsTo(id, name)));
             }
-            String tenant = TenantNames.tenantIn(id).orElse(null);
-            if (tenant != null) {
-                String plain = id.substring(id.indexOf('/') + 1);
+            QualifiedId parsed = QualifiedId.parse(id);
+            if (parsed.tenant().isPresent()) {
+                String tenant = parsed.tenant().get();
                 for (String table : UnpublishedEvents.TABLES) {
-                    own.addAll(find(sql, table, key, plain, tenant::equals));
+                    own.addAll(find(sql, table, key, parsed.plain(), tenant::equals));
                 }
                 own.addAll(HistoryLookUp.run(
-                        sql, lookUp -> find(lookUp, AggregateRows.HISTORY, key, plain, tenant::equals)));
+                        sql, lookUp -> find(lookUp, AggregateRows.HISTORY, key, parsed.plain(), tenant::equals)));
             }
         }
         if (!ofOthers.isEmpty()) {

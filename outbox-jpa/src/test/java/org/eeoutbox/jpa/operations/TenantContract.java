@@ -13,6 +13,7 @@ import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Headers;
@@ -344,7 +345,7 @@ abstract class TenantContract extends LocalRowContract {
     /** The source of an event whose tenant was derived does not name it. */
     private UUID parkFor(String tenant, long sequence, boolean derived) {
         UUID id = UUID.randomUUID();
-        OutboxMessage copy = message(BILLING, TenantNames.qualify(tenant, "42"), id.toString())
+        OutboxMessage copy = message(BILLING, QualifiedId.of(tenant, "42").stored(), id.toString())
                 .header("ce.subject", "42")
                 .header("ce.outboxtenant", tenant)
                 .header("ce.source", derived ? "/shop" : TenantNames.source("/shop", tenant))
@@ -356,7 +357,7 @@ abstract class TenantContract extends LocalRowContract {
     }
 
     private static Event event(String tenant, String id) {
-        return Event.of(TenantNames.qualify(tenant, id), 1);
+        return Event.of(QualifiedId.of(tenant, id).stored(), 1);
     }
 
     private Event quarantine(String tenant, String id) throws SQLException {
@@ -369,8 +370,9 @@ abstract class TenantContract extends LocalRowContract {
 
     /** Gives a row the headers that capture gives a tenant's event. */
     private Event label(String table, Event event, String tenant) throws SQLException {
-        OutboxMessage stored = TenantNames.qualify(
-                tenant, OutboxMessage.about("order", "any").type("any").build());
+        OutboxMessage stored = QualifiedId.qualify(
+                Optional.of(tenant),
+                OutboxMessage.about("order", "any").type("any").build());
         tables.update(
                 "UPDATE " + table + " SET headers = ? WHERE id = ?", Headers.toColumn(stored.headers()), event.id());
         return event;

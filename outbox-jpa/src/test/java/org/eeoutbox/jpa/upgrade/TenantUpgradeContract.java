@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
@@ -112,7 +112,7 @@ abstract class TenantUpgradeContract extends UpgradedTables {
                     .channel("shipments")
                     .json("{\"id\":\"42\",\"note\":\"new\"}")
                     .build();
-            DirectCapture.append(application, schema, SHARDS, TenantNames.qualify(tenant, message));
+            DirectCapture.append(application, schema, SHARDS, QualifiedId.qualify(Optional.of(tenant), message));
         }
         republishQuarantine();
 

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import picocli.CommandLine.Option;
@@ -76,7 +76,7 @@ final class CriteriaOptions {
     boolean hasIdWithoutTenant() {
         return tenant == null
                 && aggregateId != null
-                && TenantNames.tenantIn(aggregateId).isEmpty();
+                && QualifiedId.parse(aggregateId).tenant().isEmpty();
     }
 
     /** How times without a zone were read. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -70,8 +70,9 @@ final class Tables {
         Route.names("waiting quarantine published")
                 .forEach(table -> sql("UPDATE outbox_" + table + " SET headers = ?", headers));
         Route.names("waiting quarantine published blocked audit")
-                .forEach(table ->
-                        sql("UPDATE outbox_" + table + " SET aggregateid = ?", TenantNames.qualify(tenant, MARKUP)));
+                .forEach(table -> sql(
+                        "UPDATE outbox_" + table + " SET aggregateid = ?",
+                        QualifiedId.of(tenant, MARKUP).stored()));
     }
 
     /** Lets the poison event wait instead. */

@@ -15,7 +15,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
@@ -164,7 +164,7 @@ public final class Hold {
             return false;
         }
         Aggregate stored = new Aggregate(copy.aggregateType(), copy.aggregateId());
-        boolean qualified = stored.id().startsWith(TenantNames.prefix(tenant));
+        boolean qualified = QualifiedId.belongsTo(stored.id(), tenant);
         if (qualified && store.is(route.parksIn())) {
             return false;
         }

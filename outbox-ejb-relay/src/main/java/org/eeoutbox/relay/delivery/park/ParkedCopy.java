@@ -18,6 +18,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
@@ -29,7 +30,7 @@ import org.eeoutbox.spi.Utf8;
  * <p>The payload stays as it was received, and so do most headers. A CloudEvents attribute becomes the header
  * {@code ce.<name>}, and a detail of the broker's record {@code outbox.<name>}. A header or attribute whose name the outbox
  * does not allow becomes {@code outbox.header.<n>} or {@code outbox.attribute.<n>}, with the URL-encoded name, an equals sign
- * and the value. The copy of a tenant's event is stored as that tenant's, in the form of {@link TenantNames}.
+ * and the value. The copy of a tenant's event is stored as that tenant's, in the form of {@link QualifiedId}.
  */
 public final class ParkedCopy {
 

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.connector.AggregateGate;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Utf8;
 
@@ -21,8 +22,8 @@ public final class Aggregates {
 
         /** The aggregate of this type and id that belongs to a tenant, in its stored form. */
         public Aggregate of(String tenant) {
-            String prefix = TenantNames.prefix(TenantNames.whyInvalid(tenant).isEmpty() ? tenant : hash(tenant));
-            return new Aggregate(type, prefix + fitting(id, OutboxMessage.MAX_AGGREGATE_ID - prefix.length()));
+            String name = TenantNames.whyInvalid(tenant).isEmpty() ? tenant : hash(tenant);
+            return new Aggregate(type, QualifiedId.of(name, id).storedOrHashed());
         }
     }
 

@@ -3,6 +3,7 @@ package org.eeoutbox.testing.junit;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.Tenancy;
 import org.eeoutbox.relay.consumer.TenantException;
@@ -23,13 +24,13 @@ record TenantView(Optional<Tenancy> tenancy, Optional<String> name) {
                 : stored.stream()
                         .filter(message -> TenantNames.of(message).equals(name))
                         .map(message -> message.toBuilder()
-                                .aggregateId(TenantNames.plainId(message))
+                                .aggregateId(QualifiedId.of(message).plain())
                                 .build())
                         .toList();
     }
 
     OutboxMessage stored(OutboxMessage message) {
-        return name.map(tenant -> TenantNames.qualify(tenant, message)).orElse(message);
+        return QualifiedId.qualify(name, message);
     }
 
     void run(Runnable work) {

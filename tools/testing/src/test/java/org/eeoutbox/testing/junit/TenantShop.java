@@ -52,7 +52,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.spi.Tenants;
 import org.eeoutbox.spi.Upcaster;
 
@@ -108,7 +108,7 @@ public final class TenantShop {
         return Envelope.of(
                 new OutboxEvent(
                         UUID.randomUUID(),
-                        TenantNames.qualify(tenant, message),
+                        QualifiedId.qualify(Optional.of(tenant), message),
                         OptionalLong.of(sequence),
                         OptionalLong.of(sequence - 1),
                         Instant.EPOCH,
