@@ -5,6 +5,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Produces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.ReceiveLoop;
+import org.reactivestreams.Subscription;
 
 /** Connects Reactive Messaging channels to JMS queues and topics. Wiring a channel does no I/O. Thread-safe. */
 @ApplicationScoped
@@ -33,7 +37,8 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
 
     private final List<JmsSettings> incoming = new CopyOnWriteArrayList<>();
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
-    private final List<Receiver> waiting = new ArrayList<>();
+    private final List<ReceiveLoop<?>> waiting = new ArrayList<>();
+    private final IncomingChannels channels = new IncomingChannels();
     private boolean started;
 
     /** For CDI. */
@@ -56,26 +61,45 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         }
         incoming.add(settings);
         return ReactiveStreams.<Message<?>>fromPublisher(subscriber -> {
-            Receiver receiver = new Receiver(settings, subscriber);
-            closers.add(receiver::close);
-            subscriber.onSubscribe(receiver);
-            startWithApplication(receiver);
+            ReceiveLoop<ReceivedMessage> loop = new ReceiveLoop<>(
+                    new JmsReceiver(settings),
+                    subscriber::onNext,
+                    subscriber::onError,
+                    channels.register(settings.channel));
+            closers.add(() -> loop.stopAndWait(ServerThreads.STOP_TIMEOUT));
+            subscriber.onSubscribe(new Subscription() {
+                @Override
+                public void request(long count) {
+                    loop.request(count);
+                }
+
+                @Override
+                public void cancel() {
+                    loop.cancel();
+                }
+            });
+            startWithApplication(loop);
         });
     }
 
+    @Produces
+    IncomingChannels incomingChannels() {
+        return channels;
+    }
+
     /** Reactive Messaging subscribes during deployment, when a thread would lack the application's context. */
-    private synchronized void startWithApplication(Receiver receiver) {
+    private synchronized void startWithApplication(ReceiveLoop<?> loop) {
         if (started) {
-            receiver.start();
+            loop.start(ServerThreads.factory());
         } else {
-            waiting.add(receiver);
+            waiting.add(loop);
         }
     }
 
     synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE - 1) Startup event) {
         requireTransactions();
         started = true;
-        waiting.forEach(Receiver::start);
+        waiting.forEach(loop -> loop.start(ServerThreads.factory()));
         waiting.clear();
     }
 

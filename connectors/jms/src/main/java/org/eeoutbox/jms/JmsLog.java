@@ -6,7 +6,8 @@ import org.eeoutbox.internal.log.LogMessage;
 /** The connector's log messages. Failed sends are logged by the relay. */
 enum JmsLog implements LogMessage {
     CONNECTED(501, Level.INFO, "Channel '%s' is connected through '%s', with %s transactions."),
-    RECONNECTING(502, Level.WARNING, "Channel '%s' is reconnecting. %s");
+    RECONNECTING(502, Level.WARNING, "Channel '%s' is reconnecting. %s"),
+    RECOVERED(541, Level.INFO, "Channel '%s' is receiving from JMS again.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

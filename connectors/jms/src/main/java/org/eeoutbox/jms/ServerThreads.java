@@ -1,5 +1,6 @@
 package org.eeoutbox.jms;
 
+import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates and stops the connector's threads. */
 final class ServerThreads {
 
-    private static final long STOP_MILLIS = 2_000;
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private ServerThreads() {}
 
@@ -29,7 +30,7 @@ final class ServerThreads {
     static void join(@Nullable Thread thread) {
         if (thread != null) {
             try {
-                thread.join(STOP_MILLIS);
+                thread.join(STOP_TIMEOUT.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -72,6 +72,10 @@ final class Uncommitted {
         return nacked ? null : gate.poll();
     }
 
+    boolean hasNext() {
+        return gate.hasNext();
+    }
+
     void respond(ReceivedMessage message, boolean ack) {
         if (ack) {
             gate.acked(aggregate(message));

@@ -2,6 +2,8 @@ package org.eeoutbox.rabbitmq;
 
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.config.Config;
@@ -12,6 +14,9 @@ import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.ReceiveLoop;
+import org.reactivestreams.Subscription;
 
 /** Publishes the outbox's events to RabbitMQ, and consumes queues. Wiring needs no broker. Thread-safe. */
 @ApplicationScoped
@@ -20,8 +25,11 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
 
     static final String NAME = "outbox-rabbitmq";
 
-    private final List<QueueSubscription.Source> sources = new CopyOnWriteArrayList<>();
-    private final List<QueueSubscription> subscriptions = new CopyOnWriteArrayList<>();
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+
+    private final List<QueueReceiver.Source> sources = new CopyOnWriteArrayList<>();
+    private final List<ReceiveLoop<?>> loops = new CopyOnWriteArrayList<>();
+    private final IncomingChannels channels = new IncomingChannels();
     private final List<RabbitPublisher> publishers = new CopyOnWriteArrayList<>();
 
     /** For the container. */
@@ -29,13 +37,33 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
 
     @Override
     public PublisherBuilder<? extends Message<?>> getPublisherBuilder(Config config) {
-        QueueSubscription.Source source = QueueSubscription.Source.of(Attributes.of(config));
+        QueueReceiver.Source source = QueueReceiver.Source.of(Attributes.of(config));
         sources.add(source);
         return ReactiveStreams.<Message<byte[]>>fromPublisher(subscriber -> {
-            QueueSubscription subscription = new QueueSubscription(source, subscriber);
-            subscriptions.add(subscription);
-            subscription.start();
+            ReceiveLoop<ReceivedMessage> loop = new ReceiveLoop<>(
+                    new QueueReceiver(source),
+                    subscriber::onNext,
+                    subscriber::onError,
+                    channels.register(source.channel()));
+            loops.add(loop);
+            subscriber.onSubscribe(new Subscription() {
+                @Override
+                public void request(long count) {
+                    loop.request(count);
+                }
+
+                @Override
+                public void cancel() {
+                    loop.cancel();
+                }
+            });
+            loop.start(source.connections());
         });
+    }
+
+    @Produces
+    IncomingChannels incomingChannels() {
+        return channels;
     }
 
     /** Demand is unbounded, because the relay limits its sends in flight. */
@@ -57,7 +85,7 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
     private Topology withOwnQueues(Topology.Exchange exchange, Endpoint endpoint) {
         return connection -> {
             exchange.declare(connection);
-            for (QueueSubscription.Source source : sources) {
+            for (QueueReceiver.Source source : sources) {
                 if (source.connections().endpoint().equals(endpoint)
                         && source.queue().exchange().name().equals(exchange.name())) {
                     source.queue().declare(connection);
@@ -79,7 +107,8 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
 
     @PreDestroy
     void close() {
-        subscriptions.forEach(QueueSubscription::close);
+        loops.forEach(ReceiveLoop::stop);
+        loops.forEach(loop -> loop.stopAndWait(STOP_TIMEOUT));
         publishers.forEach(RabbitPublisher::close);
     }
 }

@@ -50,7 +50,7 @@ public final class RabbitConsumerBinding implements ConsumerBinding {
             defaults.put("queue.name", group);
         }
         incoming.concurrency().ifPresent(calls -> {
-            int prefetch = Math.max(QueueSubscription.PREFETCH, Math.min(calls * PREFETCH_PER_CALL, MAX_PREFETCH));
+            int prefetch = Math.max(QueueReceiver.PREFETCH, Math.min(calls * PREFETCH_PER_CALL, MAX_PREFETCH));
             defaults.put("prefetch", Integer.toString(prefetch));
             defaults.put(AggregateGate.ATTRIBUTE, Boolean.toString(incoming.nacks()));
         });

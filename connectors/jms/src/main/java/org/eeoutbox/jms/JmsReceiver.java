@@ -1,0 +1,194 @@
+package org.eeoutbox.jms;
+
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
+import java.util.Objects;
+import org.eeoutbox.internal.connector.ReceiveLoop;
+import org.eeoutbox.internal.connector.Receiver;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.jms.Uncommitted.Step;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives an incoming channel's messages. Their acks commit; a nack rolls back, which leaves redelivery and dead letters
+ * to the broker. It polls, because servers forbid message listeners. Thread-safe.
+ */
+final class JmsReceiver implements Receiver<ReceivedMessage> {
+
+    private static final long POLL_MILLIS = 500;
+    private static final long BUSY_POLL_MILLIS = 100;
+
+    private final JmsSettings settings;
+    private final JmsClient client;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final Object lock = new Object();
+
+    /** The messages of the open transaction. Only the loop's thread replaces them, under the lock. */
+    private @Nullable Uncommitted current;
+
+    JmsReceiver(JmsSettings settings) {
+        this.settings = settings;
+        this.client = new JmsClient(settings);
+    }
+
+    /** The first transaction connects. */
+    @Override
+    public Client open(ReceiveLoop<ReceivedMessage> loop) {
+        return new Consumption(loop);
+    }
+
+    @Override
+    public @Nullable ReceivedMessage poll() {
+        synchronized (lock) {
+            lock.notifyAll();
+            return current == null ? null : current.poll();
+        }
+    }
+
+    @Override
+    public void redeliver(ReceivedMessage message, Throwable failure) {
+        JmsLog.RECONNECTING.limited(
+                limiter, "subscriber", failure, settings.channel, "Its subscriber has thrown an exception.");
+        message.nack(failure);
+    }
+
+    @Override
+    public Failure failed(Throwable failure) {
+        String cause = Objects.requireNonNull(
+                JmsFailure.ofChannel(settings, "receive from '" + settings.destination + "'", failure)
+                        .getMessage());
+        JmsLog.RECONNECTING.limited(limiter, settings.channel, null, settings.channel, cause);
+        return new Failure(cause, Recovery.RETRY);
+    }
+
+    /** One transaction after another, until one is rolled back. */
+    private final class Consumption implements Client {
+
+        private final ReceiveLoop<ReceivedMessage> loop;
+        private @Nullable Session session;
+        private @Nullable MessageConsumer consumer;
+
+        Consumption(ReceiveLoop<ReceivedMessage> loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public void fetch() throws Exception {
+            Uncommitted messages = current == null ? begin() : current;
+            synchronized (lock) {
+                if (messages.next() == Step.WAIT) {
+                    lock.wait(BUSY_POLL_MILLIS);
+                }
+                if (messages.next() != Step.RECEIVE) {
+                    return;
+                }
+            }
+            receiveOne(Objects.requireNonNull(consumer), messages);
+        }
+
+        private Uncommitted begin() throws Exception {
+            if (client.transactions() == Transactions.NONE) {
+                throw settings.withoutTransactions();
+            }
+            subscribe(client.begin());
+            Uncommitted messages = new Uncommitted(settings, client.isInJta(), System::nanoTime);
+            update(() -> current = messages);
+            return messages;
+        }
+
+        private void subscribe(Session active) throws JMSException {
+            if (consumer == null || active != session) {
+                Destination destination = client.destination(settings.destination);
+                consumer = destination instanceof Topic topic
+                        ? active.createSharedDurableConsumer(topic, settings.subscription)
+                        : active.createConsumer(destination);
+                session = active;
+                client.startDelivery();
+            }
+        }
+
+        private void receiveOne(MessageConsumer source, Uncommitted messages) throws JMSException {
+            boolean first;
+            boolean idle;
+            synchronized (lock) {
+                first = messages.isEmpty();
+                idle = messages.isAcked();
+            }
+            Message next =
+                    idle && !first ? source.receiveNoWait() : source.receive(first ? POLL_MILLIS : BUSY_POLL_MILLIS);
+            if (next != null) {
+                answered();
+                var message = new ReceivedMessage(next, (each, ack) -> update(() -> messages.respond(each, ack)));
+                update(() -> messages.add(message));
+            } else if (idle) {
+                update(messages::seal);
+            }
+        }
+
+        @Override
+        public boolean settle() throws Exception {
+            Step step;
+            synchronized (lock) {
+                step = Objects.requireNonNull(current).next();
+            }
+            if (step == Step.COMMIT) {
+                commit();
+            }
+            return step != Step.ROLL_BACK;
+        }
+
+        @Override
+        public void finish() throws Exception {
+            boolean acked;
+            synchronized (lock) {
+                acked = current != null && current.isAcked();
+            }
+            if (acked) {
+                commit();
+            }
+        }
+
+        private void commit() throws Exception {
+            abandon();
+            client.commit();
+            answered();
+        }
+
+        /** A receive that returns nothing is no evidence, since it may only have looked into the client's buffer. */
+        private void answered() {
+            if (loop.status().receiving("consumes '" + settings.destination + "'")) {
+                JmsLog.RECOVERED.limited(limiter, "", null, settings.channel);
+            }
+        }
+
+        /** Later acks and nacks have no effect. */
+        private void abandon() {
+            synchronized (lock) {
+                if (current != null) {
+                    current.abandon();
+                    current = null;
+                }
+            }
+        }
+
+        private void update(Runnable change) {
+            synchronized (lock) {
+                change.run();
+                lock.notifyAll();
+                if (current != null && current.hasNext()) {
+                    loop.wake();
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            abandon();
+            client.reset();
+        }
+    }
+}
