@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,6 +116,17 @@ public final class ArtemisBroker implements BrokerProcess {
                         "The broker on port " + port + " does not respond:\n" + LogTail.last(log, 30));
             }
             LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** Lets a further user log in, with {@link #PASSWORD}. The broker may remember a refusal for ten seconds. */
+    public void addUser(String name) {
+        try {
+            Files.writeString(directory.resolve("roles.properties"), "," + name, StandardOpenOption.APPEND);
+            Files.writeString(
+                    directory.resolve("users.properties"), "\n" + name + "=" + PASSWORD, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -36,6 +36,7 @@ record Queries(Backend backend) {
             Instant at,
             List<Channel> channels,
             List<StalledConsumer> stalledConsumers,
+            List<IncomingSummary> incoming,
             Optional<List<StoreSummary>> stores) {}
 
     record Channel(ChannelStatus status, Optional<RelayStatus.Channel> node) {}
@@ -107,6 +108,7 @@ record Queries(Backend backend) {
                         .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
                         .toList(),
                 backend.relay.stalledConsumers(),
+                backend.relay.incoming().stream().map(IncomingSummary::of).toList(),
                 StoreSummary.all(backend.relay));
     }
 

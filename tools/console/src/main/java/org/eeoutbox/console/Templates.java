@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
- * {@code text.encoded} in a URL, {@code aggregate.query}, {@code event.plainId}, {@code name.label}, and {@code event.failed} and {@code value.is-x} as conditions.
+ * {@code text.encoded} in a URL, {@code aggregate.query}, {@code event.plainId}, {@code name.label}, {@code state.text},
+ * and {@code event.failed} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -93,6 +95,8 @@ final class Templates {
                 return (value, key) -> encode(value);
             } else if (name.equals("label")) {
                 return (value, key) -> label(value.toString());
+            } else if (context instanceof IncomingStatus.State && name.equals("text")) {
+                return (value, key) -> ((IncomingStatus.State) value).text();
             } else if (context instanceof AggregateKey && name.equals("query")) {
                 return (value, key) -> query((AggregateKey) value);
             } else if (context instanceof EventInfo && name.equals("failed")) {

@@ -65,6 +65,7 @@ class ConsumerPagesTest extends EmbeddedConsole {
     @Test
     void theOverviewShowsStalledConsumersAlthoughTheTablesAreInOrder() {
         TABLES.postpone("running", "running");
+        letTheNodePublish();
         assertThat(VIEWER.get("").text()).contains("No event is late").doesNotContain("stalled");
 
         stall(

@@ -16,6 +16,7 @@ import org.apache.catalina.LifecycleException;
 import org.apache.catalina.authenticator.BasicAuthenticator;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.LoginConfig;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
@@ -32,6 +33,8 @@ abstract class EmbeddedConsole {
     static final Client VIEWER = new Client(BASE, "viewer");
     static final Map<String, String> REASON = Map.of("reason", Tables.MARKUP);
     private static volatile List<StalledConsumer> stalled = List.of();
+    private static volatile List<IncomingStatus> incoming = List.of();
+    private static volatile Optional<String> problem = Optional.of(Tables.MARKUP);
 
     @BeforeEach
     void resetTables() {
@@ -88,19 +91,27 @@ abstract class EmbeddedConsole {
         stalled = List.of(consumers);
     }
 
+    static void receive(IncomingStatus... channels) {
+        incoming = List.of(channels);
+    }
+
+    static void letTheNodePublish() {
+        problem = Optional.empty();
+    }
+
     @AfterEach
-    void endStalls() {
+    void resetNode() {
         stall();
+        receive();
+        problem = Optional.of(Tables.MARKUP);
     }
 
     @SuppressWarnings("UnnecessaryAssignment") // Tomcat injects nothing.
     private static Context deploy(Tomcat tomcat, String path, ConsoleServlet servlet) {
-        var node = new RelayStatus.Channel(
-                Optional.of(Tables.MARKUP), List.of(new RelayStatus.Sample(Instant.EPOCH, 0.2, Duration.ofMillis(7))));
         servlet.backend = new Backend(
                 TABLES.database.as("operator"),
                 TABLES.database.inspectAs("operator"),
-                new SlowRelay(Map.of(Tables.MARKUP, node)),
+                new SlowRelay(),
                 List.of(new FailingConsumer()),
                 false);
         Context context = tomcat.addContext(path, null);
@@ -125,7 +136,18 @@ abstract class EmbeddedConsole {
         }
     }
 
-    private record SlowRelay(Map<String, RelayStatus.Channel> channels) implements RelayStatus {
+    private static final class SlowRelay implements RelayStatus {
+        @Override
+        public Map<String, Channel> channels() {
+            var sample = new Sample(Instant.EPOCH, 0.2, Duration.ofMillis(7));
+            return Map.of(Tables.MARKUP, new Channel(problem, List.of(sample)));
+        }
+
+        @Override
+        public List<IncomingStatus> incoming() {
+            return incoming;
+        }
+
         @Override
         public List<StalledConsumer> stalledConsumers() {
             return stalled;

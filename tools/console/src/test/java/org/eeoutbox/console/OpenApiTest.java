@@ -76,6 +76,12 @@ class OpenApiTest extends EmbeddedConsole {
     }
 
     @Test
+    void describesIncomingChannels() {
+        receive(IncomingPageTest.kafka("orders", 3, 4), IncomingPageTest.kafka("refunds", Double.NaN));
+        assertResponse("/paths/~1overview/get/responses/200", VIEWER.get("api/overview"));
+    }
+
+    @Test
     void describesTenantsAndStores() {
         TenantStores.reset();
         Client viewer = new Client(BASE.resolve(TenantStores.PATH), "viewer");

@@ -17,6 +17,7 @@ import org.eeoutbox.console.shop.PaymentReceived;
 import org.eeoutbox.console.shop.Payments;
 import org.eeoutbox.console.shop.Shop;
 import org.eeoutbox.console.shop.ShopTenants;
+import org.eeoutbox.console.shop.Warehouse;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.War;
 
@@ -78,6 +79,18 @@ final class ShopWar {
         for (Class<?> type :
                 List.of(Shop.class, Login.class, Orders.class, OrderPlaced.class, Billing.class, Refunds.class)) {
             war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Has the consumers of {@link Warehouse}, the starter's jars that match a pattern, and further ones. */
+    static Path receiving(Path directory, String libraries, List<Path> more, String config) throws IOException {
+        War war = base(directory.resolve("shop.war"), libraries, "console.password=" + Client.PASSWORD + "\n" + config);
+        for (Class<?> type : List.of(Shop.class, Login.class, Warehouse.class)) {
+            war.withClass(type);
+        }
+        for (Path jar : more) {
+            war.withLibrary(jar);
         }
         return war.path();
     }

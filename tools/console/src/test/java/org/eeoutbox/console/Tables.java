@@ -85,6 +85,10 @@ final class Tables {
                 "2, '%s', DATEADD(HOUR, 1, NOW()), '%s', 'Some progress.'".formatted(reason, kind));
     }
 
+    void addPending() {
+        insert("event", UUID.randomUUID(), "sequence", "NULL");
+    }
+
     void schedule(String due) {
         insert("waiting", UUID.randomUUID(), "reason, available_at", "'scheduled', '" + due + "'");
         sql("UPDATE outbox_waiting SET shard = -1 WHERE reason = 'scheduled'");
