@@ -77,6 +77,7 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
         }
 
         @Override
+        @SuppressWarnings("WaitNotInLoop") // The receive loop calls it again.
         public void fetch() throws Exception {
             Uncommitted messages = current == null ? begin() : current;
             synchronized (lock) {
