@@ -31,6 +31,7 @@ public interface ConsumerBinding {
         private static final String CONCURRENCY = "outbox.concurrency";
         private static final String NACKS = "outbox.nacks";
         private static final String LIMITED_ATTEMPTS = "outbox.limited.attempts";
+        private static final String SHARED_STATE = "outbox.shared.state";
 
         /**
          * Describes consumers that take several messages at a time.
@@ -86,6 +87,27 @@ public interface ConsumerBinding {
          */
         public boolean hasLimitedAttempts() {
             return isOn(LIMITED_ATTEMPTS);
+        }
+
+        /**
+         * Describes consumers that record messages in a database, through the inbox or by parking.
+         *
+         * @return a copy with one more attribute, whose name begins with {@code outbox.}
+         */
+        public Settings withSharedState() {
+            Map<String, String> all = new HashMap<>(attributes);
+            all.put(SHARED_STATE, "true");
+            return new Settings(name, connector, all, maps);
+        }
+
+        /**
+         * Reads whether the consumers record messages in a database that all nodes share. A message that is delivered to
+         * every node then takes effect on only one of them.
+         *
+         * @return {@code false} if they are not {@code @Idempotent} and park nothing
+         */
+        public boolean hasSharedState() {
+            return isOn(SHARED_STATE);
         }
 
         /**

@@ -85,9 +85,12 @@ record IncomingReader(
     }
 
     /** Adds what a binding needs to know of the consumers. */
-    private static Settings describe(ConsumerSettings consumers, Settings incoming) {
+    private Settings describe(ConsumerSettings consumers, Settings incoming) {
         boolean nacks = consumers.onFailure() == OnFailure.NACK;
         Settings described = consumers.readsAhead() ? incoming.concurrent(consumers.eventsAtOnce(), nacks) : incoming;
+        if (consumers.parks() || facts.usesInbox(consumers.channel())) {
+            described = described.withSharedState();
+        }
         return nacks || consumers.onFailure() == OnFailure.SKIP ? described.withLimitedAttempts() : described;
     }
 
