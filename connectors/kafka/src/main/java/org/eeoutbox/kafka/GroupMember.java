@@ -1,6 +1,7 @@
 package org.eeoutbox.kafka;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,73 +9,143 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.Receiver;
 
 /**
  * One Kafka consumer, from joining its group to leaving it. It never runs a subscriber's code, so it keeps polling however long
- * a call takes, and pauses the partitions that are full. Confined to the polling thread.
+ * a call takes, and pauses the partitions that are full. A channel without a group takes all partitions. Confined to the
+ * polling thread.
  */
-final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
+final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Acks do not end a poll, so this is how long a partition stays paused needlessly. */
     private static final Duration POLL_WHILE_FULL = Duration.ofMillis(20);
 
+    private static final Duration CREATE_TOPIC = Duration.ofSeconds(1);
     private static final Duration CLOSE = Duration.ofSeconds(2);
     private static final long RUNNING_CALLS_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long REREAD_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MEASURE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long MEASURE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REVIEW_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private final Consumer<byte[], byte[]> consumer;
     private final ReceiverSettings settings;
     private final Partitions partitions;
     private final ReceiverState state;
     private final Messages messages;
-    private final Consumer<byte[], byte[]> consumer;
+    private final Runnable wake;
     private final Commits commits;
+    private final Positions positions;
+    private final Surveys surveys;
     private final Map<TopicPartition, Long> pausedUntil = new HashMap<>();
+    private Set<TopicPartition> inDoubt = Set.of();
+    private boolean subscribed;
     private boolean joined;
-    private long measureAt = System.nanoTime();
+    private long reviewAt = System.nanoTime();
 
-    GroupMember(ReceiverSettings settings, Partitions partitions, ReceiverState state, Messages messages) {
-        this.settings = settings;
-        this.partitions = partitions;
+    /** The last argument is run when records have been queued. */
+    GroupMember(
+            Consumer<byte[], byte[]> consumer,
+            Positions.Channel channel,
+            ReceiverState state,
+            Messages messages,
+            Runnable wake) {
+        this.consumer = consumer;
+        this.settings = channel.settings();
+        this.partitions = channel.partitions();
         this.state = state;
         this.messages = messages;
-        this.consumer = new KafkaConsumer<>(settings.properties());
-        this.commits = new Commits(consumer, settings);
+        this.wake = wake;
+        this.commits = new Commits(consumer, settings, System::nanoTime);
+        this.positions = new Positions(consumer, channel, System::nanoTime, InstantSource.system());
+        this.surveys = new Surveys(settings, System::nanoTime);
     }
 
-    void subscribe() {
-        settings.pattern()
-                .ifPresentOrElse(
-                        pattern -> consumer.subscribe(pattern, this),
-                        () -> consumer.subscribe(settings.topics(), this));
-    }
-
-    /** Polls once. After an exception the member can only be closed. */
-    void step() {
+    @Override
+    public void fetch() throws InterruptedException {
+        if (settings.group().isPresent()) {
+            subscribeOnce();
+        } else if (partitions.ids().isEmpty()) {
+            Thread.sleep(POLL.toMillis()); // A consumer without partitions or a subscription refuses to poll.
+            return;
+        }
         partitions.all().stream().filter(each -> each.assignment().isRevoked()).forEach(this::rewind);
         Set<TopicPartition> full = partitions.full();
         pauseOnly(commits.holdsLease() ? full : partitions.ids());
-        take(consumer.poll(full.isEmpty() ? POLL : POLL_WHILE_FULL));
-        if (System.nanoTime() - measureAt >= 0) {
-            measure();
-            measureAt = System.nanoTime() + MEASURE_INTERVAL_NANOS;
+        try {
+            take(consumer.poll(full.isEmpty() ? POLL : POLL_WHILE_FULL));
+        } catch (InvalidOffsetException e) {
+            positions.reset(e);
         }
-        commits.commitIfDue(partitions).forEach(this::startOver);
-        if (joined && (!commits.isOverdue() || partitions.ids().isEmpty())) {
-            state.working();
-        } else if (commits.isOverdue()) {
-            state.unreachable(commits.failure());
+    }
+
+    private void subscribeOnce() {
+        if (!subscribed) {
+            subscribed = true;
+            settings.pattern()
+                    .ifPresentOrElse(
+                            pattern -> consumer.subscribe(pattern, this),
+                            () -> consumer.subscribe(settings.topics(), this));
+        }
+    }
+
+    @Override
+    public boolean settle() {
+        // A busy channel polls thousands of times a second.
+        if (System.nanoTime() - reviewAt >= 0) {
+            review();
+            reviewAt = System.nanoTime() + REVIEW_NANOS;
+        }
+        commits.commitIfDue(partitions);
+        return true;
+    }
+
+    private void review() {
+        Set<TopicPartition> doubted = partitions.inDoubt();
+        if (!inDoubt.containsAll(doubted)) {
+            surveys.hurry();
+        }
+        inDoubt = doubted;
+        surveys.poll(partitions).ifPresent(this::apply);
+        positions.update();
+        state.report(joined, commits);
+    }
+
+    private void apply(Survey survey) {
+        positions.apply(survey).forEach(this::startOver);
+        state.surveyed(survey);
+        if (settings.group().isEmpty() && survey.failure() == null) {
+            takeAllPartitions(survey);
+        }
+    }
+
+    private void takeAllPartitions(Survey survey) {
+        Set<TopicPartition> all = new HashSet<>();
+        survey.topics()
+                .forEach((name, topic) -> IntStream.range(0, topic.partitions())
+                        .forEach(number -> all.add(new TopicPartition(name, number))));
+        Set<TopicPartition> owned = partitions.ids();
+        if (!all.equals(owned)) {
+            revoke(owned.stream().filter(id -> !all.contains(id)).toList());
+            consumer.assign(all);
+            onPartitionsAssigned(all.stream().filter(id -> !owned.contains(id)).toList());
+        }
+        joined = true;
+        try {
+            // Like a subscription, this creates a topic if the broker and 'allow.auto.create.topics' allow it.
+            survey.missing().forEach(name -> consumer.partitionsFor(name, CREATE_TOPIC));
+        } catch (RetriableException e) {
+            // The next survey shows what has become of it.
         }
     }
 
@@ -82,16 +153,24 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
     private void rewind(Partition revoked) {
         Partition next = revoked.rewound(new Assignment(commits::holdsLease));
         partitions.put(next);
-        next.committable().ifPresent(offset -> readAgain(next.id(), offset));
+        next.committable().ifPresent(offset -> {
+            positions.forget(next.id());
+            readAgain(next.id(), offset);
+        });
         messages.purge();
     }
 
-    /** All records of a topic with the deleted one's name are new, whatever {@code auto.offset.reset} says. */
     private void startOver(TopicPartition id) {
-        KafkaLog.TOPIC_DELETED.log(settings.channel(), id);
         revoke(List.of(id));
-        partitions.put(new Partition(id, new Assignment(commits::holdsLease)));
+        own(List.of(id));
         consumer.seekToBeginning(List.of(id));
+    }
+
+    private void own(Collection<TopicPartition> ids) {
+        long now = System.nanoTime();
+        ids.forEach(id -> partitions.put(new Partition(id, new Assignment(commits::holdsLease), now)));
+        state.partitionsChanged();
+        surveys.hurry();
     }
 
     private void readAgain(TopicPartition id, long offset) {
@@ -103,6 +182,8 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
         pausedUntil.values().removeIf(until -> System.nanoTime() - until >= 0);
         Set<TopicPartition> wanted = new HashSet<>(ids);
         wanted.addAll(pausedUntil.keySet());
+        wanted.addAll(positions.resetting());
+        wanted.addAll(partitions.inDoubt());
         Set<TopicPartition> surplus = new HashSet<>(consumer.paused());
         surplus.retainAll(partitions.ids()); // The client may still list a revoked one.
         if (!surplus.equals(wanted)) {
@@ -117,6 +198,9 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
         long taken = 0;
         for (TopicPartition id : records.partitions()) {
             Partition partition = partitions.get(id);
+            if (partition != null) {
+                partition.contacted(System.nanoTime());
+            }
             for (ConsumerRecord<byte[], byte[]> record : records.records(id)) {
                 if (partition == null || taken >= Partitions.POLL_BYTES) {
                     consumer.seek(id, record.offset());
@@ -128,41 +212,17 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
                     readAgain(id, record.offset());
                     break;
                 }
+                wake.run();
             }
-        }
-    }
-
-    /** Asks the brokers for the ends, since the client learns nothing about a paused partition. */
-    private void measure() {
-        long deadline = System.nanoTime() + MEASURE_TIMEOUT_NANOS;
-        List<Partition> owned = partitions.all();
-        owned.forEach(each -> unlessUnavailable(() -> each.positionIs(consumer.position(each.id(), until(deadline)))));
-        unlessUnavailable(() -> {
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions.ids(), until(deadline));
-            owned.forEach(each -> each.endIs(ends.getOrDefault(each.id(), 0L)));
-            commits.brokersResponded();
-        });
-    }
-
-    private static Duration until(long deadline) {
-        return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
-    }
-
-    private static void unlessUnavailable(Runnable request) {
-        try {
-            request.run();
-        } catch (RetriableException e) {
-            // The old value stays. Commits show whether Kafka is reachable.
         }
     }
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> ids) {
         commits.joined(ids);
-        ids.forEach(id -> partitions.put(new Partition(id, new Assignment(commits::holdsLease))));
+        own(ids);
         if (!joined || !ids.isEmpty()) {
             state.assigned();
-            measureAt = System.nanoTime() + MEASURE_TIMEOUT_NANOS;
         }
         joined = true;
     }
@@ -195,14 +255,16 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
         List<Partition> revoked = partitions.remove(ids);
         revoked.forEach(each -> each.assignment().revoke());
         pausedUntil.keySet().removeAll(Set.copyOf(ids));
+        ids.forEach(positions::forget);
         messages.purge();
+        state.partitionsChanged();
         return revoked;
     }
 
     @Override
     @SuppressWarnings("deprecation") // Its replacement is missing in kafka-clients 3.9, which WildFly has.
     public void close() {
-        try {
+        try (surveys) {
             onPartitionsRevoked(partitions.ids());
         } finally {
             consumer.close(CLOSE);

@@ -19,10 +19,16 @@ enum KafkaLog implements LogMessage {
             Level.WARNING,
             "Channel '%s' gives up the partitions %s while calls are still running. Their next owner repeats these events."),
     UNREADABLE(527, Level.WARNING, "Channel '%s' cannot deserialize the record at offset %d of %s, and retries it."),
-    TOPIC_DELETED(
+    TOPIC_RECREATED(
             528,
             Level.WARNING,
-            "Channel '%s' finds that the topic of %s was deleted, and reads a new one of that name from its beginning.");
+            "Channel '%s' finds that the topic '%s' was deleted and created again, and reads the new one from its beginning."),
+    TRUNCATED(
+            529,
+            Level.WARNING,
+            "Channel '%s' was at offset %d of %s, which Kafka no longer has because the log was truncated or replaced. It goes"
+                    + " on at offset %d."),
+    WITHOUT_GROUP(530, Level.INFO, "Channel '%s' is in no Kafka group, and consumes all partitions: %s.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

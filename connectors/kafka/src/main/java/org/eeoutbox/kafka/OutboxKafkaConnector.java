@@ -3,6 +3,7 @@ package org.eeoutbox.kafka;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,7 +18,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
-import org.eeoutbox.internal.connector.ReceiverStatus;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.ReceiveLoop;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.SendBatch;
 
@@ -28,10 +30,13 @@ public class OutboxKafkaConnector implements IncomingConnectorFactory, OutgoingC
 
     static final String NAME = "outbox-kafka";
 
+    /** Longer than a member needs for its running calls, its last commit and leaving the group. */
+    private static final Duration STOP = Duration.ofSeconds(20);
+
     private final List<KafkaPublisher> publishers = new CopyOnWriteArrayList<>();
     private final List<SerializingStage> stages = new CopyOnWriteArrayList<>();
-    private final List<KafkaReceiver> receivers = new CopyOnWriteArrayList<>();
-    private final Receivers status = new Receivers();
+    private final List<ReceiveLoop<?>> receivers = new CopyOnWriteArrayList<>();
+    private final IncomingChannels incoming = new IncomingChannels();
 
     /** For the container. */
     public OutboxKafkaConnector() {}
@@ -46,16 +51,13 @@ public class OutboxKafkaConnector implements IncomingConnectorFactory, OutgoingC
         ReceiverSettings settings = new ReceiverSettings(config, servers);
         RecordDecoder.check(settings);
         KafkaReceiver.loadProtocol();
-        return ReactiveStreams.<Message<Object>>fromPublisher(subscriber -> {
-            KafkaReceiver receiver = new KafkaReceiver(settings, subscriber, status, loader);
-            receivers.add(receiver);
-            receiver.start();
-        });
+        return ReactiveStreams.<Message<Object>>fromPublisher(subscriber -> receivers.add(
+                KafkaReceiver.start(settings, subscriber, incoming.register(settings.channel()), loader)));
     }
 
     @Produces
-    ReceiverStatus status() {
-        return status;
+    IncomingChannels incomingChannels() {
+        return incoming;
     }
 
     /** Demand is unbounded, because the relay limits its sends in flight. */
@@ -87,10 +89,10 @@ public class OutboxKafkaConnector implements IncomingConnectorFactory, OutgoingC
 
     @PreDestroy
     void close() {
-        receivers.forEach(KafkaReceiver::cancel); // They commit and leave their groups side by side.
+        receivers.forEach(ReceiveLoop::stop); // They commit and leave their groups side by side.
         stages.forEach(SerializingStage::close);
         publishers.forEach(KafkaPublisher::close);
-        receivers.forEach(KafkaReceiver::awaitEnd);
+        receivers.forEach(each -> each.stopAndWait(STOP));
     }
 
     private record Single(Message<?> message) implements SendBatch {

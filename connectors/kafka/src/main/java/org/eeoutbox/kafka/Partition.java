@@ -4,9 +4,14 @@ import java.util.ArrayDeque;
 import java.util.OptionalLong;
 import java.util.Queue;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.eeoutbox.internal.connector.Assignment;
+import org.jspecify.annotations.Nullable;
 
-/** The records of one assignment that have been polled and cannot be committed yet. Acks may come in any order. Thread-safe. */
+/**
+ * One owned partition: the records that have been polled and cannot be committed yet, the offset that it expects next, and its
+ * last contact with a broker. Acks may come in any order. Times are those of the consumer's clock. Thread-safe.
+ */
 final class Partition {
 
     /** One record. */
@@ -30,10 +35,17 @@ final class Partition {
     private long bytes;
     private long position = UNKNOWN;
     private long end = UNKNOWN;
+    private final long assignedAt;
+    private long contactAt;
+    private boolean contacted;
+    private Uuid topicId = Uuid.ZERO_UUID;
+    private OptionalLong doubtedAt = OptionalLong.empty();
 
-    Partition(TopicPartition id, Assignment assignment) {
+    Partition(TopicPartition id, Assignment assignment, long assignedAt) {
         this.id = id;
         this.assignment = assignment;
+        this.assignedAt = assignedAt;
+        this.contactAt = assignedAt;
     }
 
     TopicPartition id() {
@@ -46,9 +58,13 @@ final class Partition {
 
     /** The same partition, to be read again from its first unacked record. Later acks of this one no longer count. */
     synchronized Partition rewound(Assignment next) {
-        Partition successor = new Partition(id, next);
+        Partition successor = new Partition(id, next, assignedAt);
         successor.position = committable().orElse(UNKNOWN);
         successor.end = end;
+        successor.contactAt = contactAt;
+        successor.contacted = contacted;
+        successor.topicId = topicId;
+        successor.doubtedAt = doubtedAt;
         return successor;
     }
 
@@ -72,8 +88,55 @@ final class Partition {
         position = offset;
     }
 
-    synchronized void endIs(long offset) {
-        end = offset;
+    /** Empty until the consumer has a position. */
+    synchronized OptionalLong next() {
+        return position == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(position);
+    }
+
+    /** Null if its leader has not answered. */
+    synchronized void endIs(@Nullable Long offset) {
+        end = offset == null ? UNKNOWN : offset;
+    }
+
+    long assignedAt() {
+        return assignedAt;
+    }
+
+    /** A broker has given its records or its end. */
+    synchronized void contacted(long time) {
+        contactAt = time - contactAt > 0 ? time : contactAt;
+        contacted = true;
+    }
+
+    synchronized boolean wasContacted() {
+        return contacted;
+    }
+
+    /** Before the first contact, the time of its assignment. */
+    synchronized long contactAt() {
+        return contactAt;
+    }
+
+    /** The topic to which its offsets belong; zero while that is unknown. */
+    synchronized Uuid topicId() {
+        return topicId;
+    }
+
+    /** Its topic may have been deleted. Until a later survey has found the same one, it is neither read nor committed. */
+    synchronized void doubt(long time) {
+        doubtedAt = OptionalLong.of(time);
+    }
+
+    synchronized boolean isInDoubt() {
+        return doubtedAt.isPresent();
+    }
+
+    /** Its topic had this id at that time or later. */
+    synchronized void confirm(Uuid found, long time) {
+        topicId = found;
+        if (doubtedAt.isPresent() && time - doubtedAt.getAsLong() >= 0) {
+            doubtedAt = OptionalLong.empty();
+        }
     }
 
     /** The offset after the finished prefix; empty until the consumer has a position. */
@@ -87,9 +150,9 @@ final class Partition {
         return bytes;
     }
 
-    /** NaN until the position is known. */
+    /** NaN unless both the position and the end are known. */
     synchronized double lag() {
         OptionalLong first = committable();
-        return first.isEmpty() ? Double.NaN : (double) (Math.max(end, position) - first.getAsLong());
+        return first.isEmpty() || end == UNKNOWN ? Double.NaN : (double) (Math.max(end, position) - first.getAsLong());
     }
 }

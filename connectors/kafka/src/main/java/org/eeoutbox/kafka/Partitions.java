@@ -61,11 +61,21 @@ final class Partitions {
                 .collect(Collectors.toSet());
     }
 
+    Set<TopicPartition> inDoubt() {
+        return owned.values().stream()
+                .filter(Partition::isInDoubt)
+                .map(Partition::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** What may be committed. */
     static Map<TopicPartition, OffsetAndMetadata> offsets(List<Partition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        partitions.forEach(partition -> partition
-                .committable()
-                .ifPresent(offset -> offsets.put(partition.id(), new OffsetAndMetadata(offset))));
+        partitions.stream()
+                .filter(partition -> !partition.isInDoubt())
+                .forEach(partition -> partition
+                        .committable()
+                        .ifPresent(offset -> offsets.put(partition.id(), new OffsetAndMetadata(offset))));
         return offsets;
     }
 

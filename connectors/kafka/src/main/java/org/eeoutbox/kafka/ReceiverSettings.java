@@ -34,6 +34,9 @@ final class ReceiverSettings extends AttributeReader {
 
     static final String DEAD_LETTER_PREFIX = "dead-letter-queue.";
 
+    static final String OFFSET_RESET = "auto.offset.reset";
+
+    private static final String GROUP = "group.id";
     private static final String AUTO_COMMIT = "enable.auto.commit";
     private static final String COMMIT_STRATEGY = "commit-strategy";
     private static final Set<String> OWN = Set.of(
@@ -79,7 +82,8 @@ final class ReceiverSettings extends AttributeReader {
                 "made of ASCII letters, digits, dots, underscores and hyphens. List several topics in 'topics', and set"
                         + " 'pattern=true' for a regular expression");
         failureStrategy = readFailureStrategy();
-        check("group.id", text("group.id").isPresent(), "set; only typed consumers have a default");
+        check(GROUP, group().isPresent() || !commitsOffsets(), "set; only typed consumers have a default");
+        warnOfOffsets();
         properties = Map.copyOf(readProperties(config, defaultServers));
         parsed = parse(properties);
     }
@@ -97,8 +101,28 @@ final class ReceiverSettings extends AttributeReader {
         IGNORED.stream()
                 .filter(attribute -> text(attribute).isPresent())
                 .forEach(attribute -> warn(channel, attribute, "ignored: only smallrye-kafka reads it; remove it."));
+    }
+
+    private void warnOfOffsets() {
         if (flag(AUTO_COMMIT, false)) {
-            warn(channel, AUTO_COMMIT, "ignored: it would commit records that are still unprocessed; remove it.");
+            String fix = ignoresCommits()
+                    ? "remove it and '" + COMMIT_STRATEGY + "=ignore'. Processed records are committed."
+                    : "remove it.";
+            warn(channel, AUTO_COMMIT, "ignored: it would commit records that are still unprocessed; " + fix);
+        }
+        group().filter(group -> !commitsOffsets())
+                .ifPresent(group -> warn(
+                        channel,
+                        COMMIT_STRATEGY,
+                        "'ignore', but the nodes in the group '" + group + "' share the partitions, so each sees only"
+                                + " a part of the topic. Each reads all of it if the channel has no 'group.id', no"
+                                + " @Idempotent method and no 'on-failure=park'."));
+        if (group().isPresent() && text(OFFSET_RESET).isEmpty()) {
+            warn(
+                    channel,
+                    OFFSET_RESET,
+                    "unset, so a new group skips the records that the topic already has. Set it to 'earliest' to read"
+                            + " them, or to 'latest'.");
         }
     }
 
@@ -142,6 +166,7 @@ final class ReceiverSettings extends AttributeReader {
         if (pattern != null) {
             all.put("metadata.max.age.ms", "5000");
         }
+        all.put(OFFSET_RESET, group().isPresent() ? "latest" : "earliest");
         if (text("group.protocol").orElse("classic").equalsIgnoreCase("classic")) {
             // Partitions that stay keep their work. Clients with Kafka's default assignors can share the group.
             all.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
@@ -151,6 +176,9 @@ final class ReceiverSettings extends AttributeReader {
         config.getPropertyNames().forEach(names::add);
         names.removeAll(OWN);
         names.forEach(name -> secret(name).ifPresent(value -> all.put(name, value)));
+        if (group().isEmpty()) {
+            all.keySet().removeIf(name -> name.startsWith("group.") && !name.equals("group.protocol"));
+        }
         all.put(AUTO_COMMIT, "false");
         all.put("key.deserializer", ByteArrayDeserializer.class);
         all.put("value.deserializer", ByteArrayDeserializer.class);
@@ -185,8 +213,9 @@ final class ReceiverSettings extends AttributeReader {
         return channel;
     }
 
-    String group() {
-        return text("group.id").orElseThrow();
+    /** Empty for a view in memory, of which each node reads all partitions. */
+    Optional<String> group() {
+        return text(GROUP);
     }
 
     /** Unused if there is a pattern. */
@@ -198,9 +227,13 @@ final class ReceiverSettings extends AttributeReader {
         return Optional.ofNullable(pattern);
     }
 
-    /** A view in memory does not, so that each start reads the whole topic. */
+    /** A view in memory does not, so that each start reads the whole topic. With SmallRye, the client would commit instead. */
     boolean commitsOffsets() {
-        return text(COMMIT_STRATEGY).filter("ignore"::equalsIgnoreCase).isEmpty();
+        return !ignoresCommits() || flag(AUTO_COMMIT, false);
+    }
+
+    private boolean ignoresCommits() {
+        return text(COMMIT_STRATEGY).filter("ignore"::equalsIgnoreCase).isPresent();
     }
 
     FailureStrategy failureStrategy() {
@@ -214,6 +247,20 @@ final class ReceiverSettings extends AttributeReader {
     /** The consumer reads bytes, whatever deserializers the channel names. */
     Map<String, Object> properties() {
         return properties;
+    }
+
+    /** {@link Positions} applies the channel's reset policy. */
+    Map<String, Object> consumerProperties() {
+        Map<String, Object> all = new HashMap<>(properties);
+        all.put(OFFSET_RESET, "none");
+        return all;
+    }
+
+    /** A property that has a default, which may come from a config provider. */
+    String resolved(String property) {
+        boolean refers = String.valueOf(properties.get(property)).contains("${");
+        return String.valueOf((refers ? ConfigProviders.resolve(properties) : properties).get(property))
+                .strip();
     }
 
     /** The configured value of a property in milliseconds, or the client's default. */

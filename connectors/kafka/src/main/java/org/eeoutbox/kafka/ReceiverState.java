@@ -1,37 +1,85 @@
 package org.eeoutbox.kafka;
 
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
-import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
-import org.eeoutbox.internal.connector.ReceiverStatus.State;
+import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
+import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.connector.Receiver.Failure;
+import org.eeoutbox.internal.connector.Receiver.Recovery;
+import org.eeoutbox.internal.connector.StatusReporter;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.jspecify.annotations.Nullable;
 
-/** Reports how one channel's consumer is doing, to the log and to health checks. Thread-safe. */
+/**
+ * Decides from the evidence whether a channel receives, and reports that to its status and the log. It does while its topics
+ * exist, its group's coordinator answers, and the leader of each of its partitions does. Confined to the polling thread, except
+ * for {@link #blocked}.
+ */
 final class ReceiverState {
 
     private record Blockage(long offset, String reason) {}
 
+    /** The log limits the problems of each kind. */
+    private record Problem(String kind, String text, long since) {}
+
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** The consumer may be about to create the topic. */
+    private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final int NAMED_PARTITIONS = 5;
+    private static final String CHECK = "check the brokers, 'bootstrap.servers' and 'security.protocol'.";
+
     private final ReceiverSettings settings;
     private final Partitions partitions;
-    private final Receivers receivers;
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final StatusReporter status;
+    private final LongSupplier clock;
+    private final LogLimiter limiter;
     private final Map<TopicPartition, Blockage> blockages = new ConcurrentHashMap<>();
-    private volatile @Nullable State problem;
-    private volatile boolean joined;
+    private @Nullable Survey survey;
+    private long answeredAt;
+    private long missingSince;
 
-    ReceiverState(ReceiverSettings settings, Partitions partitions, Receivers receivers) {
+    ReceiverState(ReceiverSettings settings, Partitions partitions, StatusReporter status, LongSupplier clock) {
         this.settings = settings;
         this.partitions = partitions;
-        this.receivers = receivers;
+        this.status = status;
+        this.clock = clock;
+        this.limiter = new LogLimiter(clock);
+    }
+
+    /** A new consumer has no evidence. */
+    void opened() {
+        survey = null;
+        answeredAt = clock.getAsLong();
+    }
+
+    void surveyed(Survey next) {
+        if (survey == null || survey.missing().isEmpty()) {
+            missingSince = next.startedAt();
+        }
+        if (next.failure() == null) {
+            answeredAt = next.startedAt();
+        }
+        survey = next;
     }
 
     /** Lasts until the record is finished, or the partition has moved. */
@@ -39,37 +87,21 @@ final class ReceiverState {
         blockages.put(id, new Blockage(offset, reason));
     }
 
-    private Optional<State> blockage() {
-        blockages.entrySet().removeIf(each -> {
-            Partition partition = partitions.get(each.getKey());
-            return partition == null
-                    || partition.committable().orElse(0) > each.getValue().offset();
-        });
-        return blockages.entrySet().stream()
-                .findFirst()
-                .map(each -> new State(
-                        settings.channel(),
-                        Condition.FAILING,
-                        "The partition " + each.getKey() + " is blocked at offset "
-                                + each.getValue().offset() + ", because the record "
-                                + each.getValue().reason() + ". The log has the cause."));
-    }
-
-    State current() {
-        int count = partitions.ids().size();
-        String text =
-                joined ? "consumes " + count + (count == 1 ? " partition" : " partitions") : "is joining its group";
-        return Optional.ofNullable(problem)
-                .or(this::blockage)
-                .orElseGet(() -> new State(settings.channel(), Condition.WORKING, text));
-    }
-
     void assigned() {
-        joined = true;
         List<String> names =
                 partitions.ids().stream().map(TopicPartition::toString).sorted().toList();
-        KafkaLog.ASSIGNED.log(settings.channel(), settings.group(), names);
-        partitions.ids().forEach(id -> receivers.found(settings.channel(), id.topic(), id.partition(), () -> lag(id)));
+        settings.group()
+                .ifPresentOrElse(
+                        group -> KafkaLog.ASSIGNED.log(settings.channel(), group, names),
+                        () -> KafkaLog.WITHOUT_GROUP.log(settings.channel(), names));
+    }
+
+    void partitionsChanged() {
+        Map<IncomingStatus.Partition, DoubleSupplier> lags = new HashMap<>();
+        partitions
+                .ids()
+                .forEach(id -> lags.put(new IncomingStatus.Partition(id.topic(), id.partition()), () -> lag(id)));
+        status.partitions(lags);
     }
 
     private double lag(TopicPartition id) {
@@ -77,53 +109,200 @@ final class ReceiverState {
         return partition == null ? Double.NaN : partition.lag();
     }
 
-    void working() {
-        if (problem != null) {
-            problem = null;
+    /** Leaves the status as it is while there is neither a problem nor all the evidence. */
+    void report(boolean joined, Commits commits) {
+        long now = clock.getAsLong();
+        List<Partition> owned = partitions.all();
+        Optional<Problem> problem = missingTopics()
+                .or(() -> silentCoordinator(joined, commits))
+                .or(() -> owned.isEmpty() ? silentBrokers(now) : silentPartitions(owned, now))
+                .or(() -> blockage(now));
+        if (problem.isPresent()) {
+            status.notReceiving(
+                    problem.get().text(), Duration.ofNanos(now - problem.get().since()));
+            log(problem.get().kind(), problem.get().text(), null);
+        } else if (joined && hasEvidence(owned) && status.receiving(describe(owned.size()))) {
             KafkaLog.RECOVERED.limited(limiter, "", null, settings.channel());
         }
     }
 
-    /** The cause is that of the last commit, if any. */
-    void unreachable(@Nullable Throwable cause) {
-        failing(
-                "unreachable",
-                "The coordinator of the group '" + settings.group() + "' does not respond, or the group is still"
-                        + " rebalancing, as it does for up to 'session.timeout.ms' after a member has crashed. If this"
-                        + " lasts, check the brokers, 'bootstrap.servers' and 'security.protocol'."
-                        + (cause == null ? "" : " The last commit failed with " + cause),
-                null);
+    private boolean hasEvidence(List<Partition> owned) {
+        if (survey == null || !survey.missing().isEmpty()) {
+            return false;
+        }
+        return owned.isEmpty() ? survey.failure() == null : owned.stream().allMatch(Partition::wasContacted);
     }
 
-    /** The consumer has been closed, and another will be created. */
-    void failed(Throwable failure) {
-        joined = false;
-        Throwable cause = failure.getClass() == KafkaException.class
+    private String describe(int count) {
+        String text = "consumes " + count + (count == 1 ? " partition" : " partitions");
+        boolean unmatched = count == 0 && survey != null && survey.topics().isEmpty();
+        return unmatched
+                ? text + ", since no topic matches '" + settings.topics().get(0) + "'"
+                : text;
+    }
+
+    private Optional<Problem> missingTopics() {
+        if (survey == null || survey.missing().isEmpty() || survey.startedAt() - missingSince < MISSING_NANOS) {
+            return Optional.empty();
+        }
+        String names = "'" + String.join("', '", new TreeSet<>(survey.missing())) + "'";
+        String text = survey.missing().size() == 1
+                ? "The topic " + names + " does not exist. Create it, or correct its name."
+                : "The topics " + names + " do not exist. Create them, or correct their names.";
+        return Optional.of(new Problem("topic", text, missingSince));
+    }
+
+    /** A member that commits nothing, such as a spare one, gives its coordinator no chance to answer. */
+    private Optional<Problem> silentCoordinator(boolean joined, Commits commits) {
+        if (settings.group().isEmpty() || !commits.isOverdue()) {
+            return Optional.empty();
+        }
+        if (joined
+                && (!settings.commitsOffsets()
+                        || Partitions.offsets(partitions.all()).isEmpty())) {
+            return Optional.empty();
+        }
+        Throwable cause = commits.failure();
+        String text = "The coordinator of the group '" + settings.group().get() + "' does not respond, or the group is"
+                + " still rebalancing, as it does for up to 'session.timeout.ms' after a member has crashed. If this"
+                + " lasts, " + CHECK + (cause == null ? "" : " The last commit failed with " + cause);
+        return Optional.of(new Problem("unreachable", text, commits.provenAt()));
+    }
+
+    private Optional<Problem> silentBrokers(long now) {
+        Throwable failure = survey == null ? null : survey.failure();
+        return failure == null || now - answeredAt < SILENCE_NANOS
+                ? Optional.empty()
+                : Optional.of(unanswered(failure, answeredAt));
+    }
+
+    private Problem unanswered(Throwable failure, long since) {
+        return failure instanceof RetriableException
+                ? new Problem("unreachable", "No broker answers. If this lasts, " + CHECK, since)
+                : new Problem(kindOf(failure), explain(failure), since);
+    }
+
+    private Optional<Problem> silentPartitions(List<Partition> owned, long now) {
+        List<Partition> silent = owned.stream()
+                .filter(each -> now - each.contactAt() >= SILENCE_NANOS)
+                .sorted(Comparator.comparing(each -> each.id().toString()))
+                .toList();
+        if (silent.isEmpty()) {
+            return Optional.empty();
+        }
+        long since = now
+                - silent.stream()
+                        .mapToLong(each -> now - each.contactAt())
+                        .max()
+                        .orElseThrow();
+        Throwable failure = survey == null ? null : survey.failure();
+        if (failure != null) {
+            return Optional.of(unanswered(failure, since));
+        }
+        String text = silent.stream()
+                .limit(NAMED_PARTITIONS)
+                .map(each -> whySilent(each.id()))
+                .collect(Collectors.joining(" "));
+        int more = silent.size() - NAMED_PARTITIONS;
+        return Optional.of(new Problem(
+                "partition", more > 0 ? text + " Further partitions without an answer: " + more + "." : text, since));
+    }
+
+    private String whySilent(TopicPartition id) {
+        String leader = survey == null ? null : survey.leader(id);
+        return leader == null
+                ? "The partition " + id + " has no leader."
+                : "The leader of the partition " + id + ", " + leader + ", does not answer.";
+    }
+
+    private Optional<Problem> blockage(long now) {
+        blockages.entrySet().removeIf(each -> {
+            Partition partition = partitions.get(each.getKey());
+            return partition == null
+                    || partition.committable().orElse(0) > each.getValue().offset();
+        });
+        return blockages.entrySet().stream()
+                .findFirst()
+                .map(each -> new Problem(
+                        "",
+                        "The partition " + each.getKey() + " is blocked at offset "
+                                + each.getValue().offset() + ", because the record "
+                                + each.getValue().reason() + ". The log has the cause.",
+                        now));
+    }
+
+    /** The consumer has been closed. */
+    Failure failed(Throwable failure) {
+        Optional<Throwable> unloadable =
+                Causes.of(failure).filter(LinkageError.class::isInstance).findFirst();
+        if (unloadable.isPresent()) {
+            // The JVM does not try again to link or initialize a class.
+            String text = "A class cannot be loaded (" + unloadable.get()
+                    + "). Restart the application; if that does not help, add the missing library.";
+            KafkaLog.DEAD.log(unloadable.get(), settings.channel(), text);
+            return new Failure(text, Recovery.RESTART);
+        }
+        if (Causes.of(failure).anyMatch(FencedInstanceIdException.class::isInstance)) {
+            // A new consumer would fence the other node in turn, and so would a restart by the liveness check.
+            String text = "Another consumer has joined the group with the same " + instanceId()
+                    + ", and has taken over its partitions. Give each node its own, and restart this one.";
+            KafkaLog.DEAD.log(settings.channel(), text);
+            return new Failure(text, Recovery.STOP);
+        }
+        String kind = kindOf(failure);
+        String text = explain(failure);
+        log(kind, text, kind.equals(cause(failure).getClass().getName()) ? failure : null);
+        return new Failure(text, Recovery.RETRY);
+    }
+
+    private String instanceId() {
+        return "'group.instance.id' ('" + settings.text("group.instance.id").orElse("") + "')";
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure.getClass() == KafkaException.class
                 ? Objects.requireNonNullElse(failure.getCause(), failure)
                 : failure;
-        if (Causes.of(failure)
-                .anyMatch(each -> String.valueOf(each.getMessage()).contains("JAAS config"))) {
-            // The client's message can quote a part of the password.
-            failing("login", "'sasl.jaas.config' is malformed. Check its quotes and its final semicolon.", null);
-        } else if (cause instanceof AuthenticationException) {
-            failing("login", "The login failed. Check the channel's 'sasl.*' and 'ssl.*' attributes. " + cause, null);
+    }
+
+    /** The exception's class, unless {@link #explain} knows it. */
+    private static String kindOf(Throwable failure) {
+        Throwable cause = cause(failure);
+        if (quotesLogin(failure) || cause instanceof AuthenticationException) {
+            return "login";
         } else if (cause instanceof AuthorizationException) {
-            failing("rights", "Its user needs the right to read the topics and the group. " + cause, null);
-        } else {
-            failing(cause.getClass().getName(), cause.toString(), failure);
+            return "rights";
         }
+        return cause instanceof UnreleasedInstanceIdException
+                ? "instance"
+                : cause.getClass().getName();
     }
 
-    private void failing(String kind, String text, @Nullable Throwable cause) {
-        problem = new State(settings.channel(), Condition.FAILING, text);
-        KafkaLog.FAILING.limited(limiter, kind, cause, settings.channel(), text);
+    private String explain(Throwable failure) {
+        Throwable cause = cause(failure);
+        return switch (kindOf(failure)) {
+            case "login" ->
+                quotesLogin(failure)
+                        ? "'sasl.jaas.config' is malformed. Check its quotes and its final semicolon."
+                        : "The login failed. Check the channel's 'sasl.*' and 'ssl.*' attributes. " + cause;
+            case "rights" -> "Its user needs the right to read the topics and the group. " + cause;
+            case "instance" ->
+                "Another member of the group has the same " + instanceId() + ". Give each node its own. After a crash,"
+                        + " that member is this node's former process, and leaves when its session has expired.";
+            default -> cause.toString();
+        };
     }
 
-    /** The JVM does not try again to link or initialize a class. */
-    void died(LinkageError cause) {
-        String text = "A class cannot be loaded (" + cause
-                + "). Restart the application; if that does not help, add the" + " missing library.";
-        problem = new State(settings.channel(), Condition.DEAD, text);
-        KafkaLog.DEAD.log(cause, settings.channel(), text);
+    /** The client's message can then quote a part of the password. */
+    private static boolean quotesLogin(Throwable failure) {
+        return Causes.of(failure)
+                .anyMatch(each -> String.valueOf(each.getMessage()).contains("JAAS config"));
+    }
+
+    /** A problem that lasts is logged once a minute. A blockage has no kind, since its cause has been logged. */
+    private void log(String kind, String text, @Nullable Throwable cause) {
+        if (!kind.isEmpty()) {
+            KafkaLog.FAILING.limited(limiter, kind, cause, settings.channel(), text);
+        }
     }
 }

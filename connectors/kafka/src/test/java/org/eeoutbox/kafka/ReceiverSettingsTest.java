@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ReceiverSettingsTest {
 
-    private static ReceiverSettings settings(String attributes) {
+    static ReceiverSettings settings(String attributes) {
         Map<String, String> values = new HashMap<>(Map.of("channel-name", "orders", "group.id", "billing"));
         for (String attribute : attributes.split(" ", -1)) {
             values.put(attribute.split("=", -1)[0], attribute.split("=", -1)[1]);

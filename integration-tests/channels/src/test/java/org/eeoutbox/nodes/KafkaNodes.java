@@ -9,10 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.function.DoubleSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,7 +18,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.eeoutbox.internal.connector.ReceiverStatus;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.nodes.Node.Step;
 import org.eeoutbox.testing.internal.RelayContainer;
@@ -40,8 +39,12 @@ final class KafkaNodes implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
 
     KafkaNodes(KafkaBroker broker) {
+        this(broker, name -> broker.createTopic(name, 2));
+    }
+
+    KafkaNodes(KafkaBroker broker, Consumer<String> createTopic) {
         this.broker = broker;
-        broker.createTopic(topic, 2);
+        createTopic.accept(topic);
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
         producer = producer(Map.of());
         set("connector", "outbox-kafka");
@@ -53,6 +56,17 @@ final class KafkaNodes implements AutoCloseable {
 
     void set(String attribute, String value) {
         settings.put(INCOMING + attribute, value);
+    }
+
+    void unset(String attribute) {
+        settings.remove(INCOMING + attribute);
+    }
+
+    void useProtocol(String protocol) {
+        set("group.protocol", protocol);
+        if (protocol.equals("classic")) {
+            set("heartbeat.interval.ms", "200");
+        }
     }
 
     KafkaProducer<String, byte[]> producer(Map<String, Object> properties) {
@@ -80,8 +94,8 @@ final class KafkaNodes implements AutoCloseable {
         }
     }
 
-    Node start(Consumer<Step> work) {
-        Node node = new Node(true, settings, (self, step) -> work.accept(step));
+    Node start(Consumer<Step> work, Class<?>... moreBeans) {
+        Node node = new Node(true, settings, (self, step) -> work.accept(step), moreBeans);
         nodes.add(node);
         return node;
     }
@@ -95,15 +109,25 @@ final class KafkaNodes implements AutoCloseable {
         return offset == null ? 0 : offset.offset();
     }
 
-    static ReceiverStatus.State state(Node node) {
-        return node.bean(ReceiverStatus.class).states().get(0);
+    static IncomingStatus status(Node node) {
+        return node.beans(IncomingChannels.class)
+                .flatMap(connector -> connector.statuses().stream())
+                .filter(status -> status.channel().equals("steps"))
+                .findFirst()
+                .orElseThrow();
     }
 
-    /** By partition; NaN for one that the node does not own. */
+    static void awaitState(Node node, IncomingStatus.State state) {
+        TwoNodes.eventually().until(() -> status(node), status -> status.state() == state);
+    }
+
+    /** By partition; NaN if it is unknown, or the node does not own the partition. */
     static double lag(Node node, int partition) {
-        Map<Integer, DoubleSupplier> lags = new ConcurrentHashMap<>();
-        node.bean(ReceiverStatus.class).watchLag((channel, name, number, lag) -> lags.put(number, lag));
-        return lags.getOrDefault(partition, () -> Double.NaN).getAsDouble();
+        return status(node).lags().entrySet().stream()
+                .filter(lag -> lag.getKey().number() == partition)
+                .mapToDouble(Map.Entry::getValue)
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     @Override

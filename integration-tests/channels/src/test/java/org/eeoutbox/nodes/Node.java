@@ -51,6 +51,10 @@ final class Node implements AutoCloseable {
         return container.select(type).get();
     }
 
+    <T> Stream<T> beans(Class<T> type) {
+        return container.select(type).stream();
+    }
+
     List<StalledConsumer> stalls() {
         return engine.stalledConsumers();
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
+import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.nodes.Node.Step;
 import org.junit.jupiter.api.AutoClose;
@@ -64,22 +64,15 @@ class OutboxKafkaConsumerIT {
         return IntStream.rangeClosed(1, last).boxed().toList();
     }
 
-    private void useProtocol(String protocol) {
-        kafka.set("group.protocol", protocol);
-        if (protocol.equals("classic")) {
-            kafka.set("heartbeat.interval.ms", "200");
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void afterARevocationOnlyTheRunningCallFinishes(String protocol) throws Exception {
-        useProtocol(protocol);
+        kafka.useProtocol(protocol);
         kafka.settings.put(CONCURRENCY, "4");
         kafka.publish(0, "slow0", 1, 240);
         kafka.publish(1, "slow1", 1, 240);
         Node former = kafka.start(this::work);
-        eventually().until(() -> begun.size() == 2);
+        eventually().until(() -> begun.size() == 2 && lag(former, 0) + lag(former, 1) == 480);
 
         Node faster = kafka.start(effects::add);
         eventually().until(() -> Double.isNaN(lag(former, 0) + lag(former, 1)));
@@ -100,7 +93,7 @@ class OutboxKafkaConsumerIT {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void anOrderlyStopRepeatsNoEvent(String protocol) throws Exception {
-        useProtocol(protocol);
+        kafka.useProtocol(protocol);
         kafka.settings.put(CONCURRENCY, "4");
         kafka.set("auto.commit.interval.ms", "60000");
         kafka.publish(0, "slow", 1, 20);
@@ -201,7 +194,7 @@ class OutboxKafkaConsumerIT {
 
     @Test
     void aCallMayOutlastThePollInterval() throws Exception {
-        useProtocol("classic");
+        kafka.useProtocol("classic");
         kafka.set("max.poll.interval.ms", "4000");
         kafka.publish(0, "slow", 1, 1);
         Node node = kafka.start(this::work);
@@ -221,7 +214,7 @@ class OutboxKafkaConsumerIT {
 
     @Test
     void itSharesAGroupWithSmallRyeAndContinuesFromItsOffsets() throws Exception {
-        useProtocol("classic");
+        kafka.useProtocol("classic");
         kafka.set("connector", "smallrye-kafka");
         kafka.set("health-enabled", "false");
         kafka.set("tracing-enabled", "false");
@@ -244,7 +237,7 @@ class OutboxKafkaConsumerIT {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aPatternFindsANewTopic(String protocol) throws Exception {
-        useProtocol(protocol);
+        kafka.useProtocol(protocol);
         kafka.set("topic", kafka.topic + "\\..+");
         kafka.set("pattern", "true");
         kafka.publish(0, "unmatched", 1, 1);
@@ -266,7 +259,7 @@ class OutboxKafkaConsumerIT {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aDeletedTopicsOffsetsAreNotCommittedIntoItsSuccessor(String protocol) throws Exception {
-        useProtocol(protocol);
+        kafka.useProtocol(protocol);
         kafka.publish(0, "old", 1, 5);
         kafka.publish(0, "slow", 1, 1);
         Node node = kafka.start(this::work);
@@ -290,7 +283,7 @@ class OutboxKafkaConsumerIT {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aTopicThatIsRecreatedUnderABusyConsumerIsReadFromItsStart(String protocol) throws Exception {
-        useProtocol(protocol);
+        kafka.useProtocol(protocol);
         kafka.publish(0, "old", 1, 5);
         kafka.publish(0, "slow", 1, 20, 500_000);
         Node node = kafka.start(this::work);
@@ -381,12 +374,12 @@ class OutboxKafkaConsumerIT {
         Node node = startNackingTheSecond("dead-letter-queue", new AtomicBoolean(true));
         eventually().until(() -> begun.size() > 2);
         assertThat(numbers("a")).containsExactly(1);
-        assertThat(KafkaNodes.state(node).condition()).isEqualTo(Condition.FAILING);
+        KafkaNodes.awaitState(node, State.NOT_RECEIVING);
 
         BROKER.createTopic(letters, 1);
 
         eventually().until(() -> kafka.committed(0) == 4);
-        assertThat(KafkaNodes.state(node).condition()).isEqualTo(Condition.WORKING);
+        KafkaNodes.awaitState(node, State.RECEIVING);
         assertThat(numbers("a")).containsExactly(1, 3, 4);
         assertThat(BROKER.records(letters)).singleElement().satisfies(letter -> {
             assertThat(letter.key()).isEqualTo("a");

@@ -2,7 +2,8 @@ package org.eeoutbox.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.eeoutbox.nodes.KafkaNodes.state;
+import static org.eeoutbox.nodes.KafkaNodes.awaitState;
+import static org.eeoutbox.nodes.KafkaNodes.status;
 import static org.eeoutbox.nodes.TwoNodes.eventually;
 
 import java.util.List;
@@ -10,21 +11,16 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.eeoutbox.internal.connector.ReceiverStatus.Condition;
+import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.nodes.Node.Step;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the consumer of outbox-kafka reports when it cannot receive, and how it recovers. */
@@ -32,7 +28,6 @@ class OutboxKafkaFailuresIT {
 
     private static final String LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule required";
     private static final int LOGIN_PORT = Ports.choose(0);
-    private static final Logger LOGGER = Logger.getLogger("org.eeoutbox.kafka");
     private static final AtomicReference<Error> ERROR = new AtomicReference<>();
 
     @AutoClose
@@ -48,19 +43,9 @@ class OutboxKafkaFailuresIT {
     private final KafkaNodes kafka = new KafkaNodes(BROKER);
 
     private final List<Step> effects = new CopyOnWriteArrayList<>();
-    private final List<String> log = new CopyOnWriteArrayList<>();
-    private final Handler handler = new Handler() {
-        @Override
-        public void publish(LogRecord record) {
-            log.add(record.getMessage() + (record.getThrown() == null ? "" : " " + record.getThrown()));
-        }
 
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-    };
+    @AutoClose
+    private final LogLines log = new LogLines();
 
     /** Throws {@link #ERROR} once on the polling thread, and cannot read the key "unreadable". */
     public static class Keys extends StringDeserializer {
@@ -95,16 +80,6 @@ class OutboxKafkaFailuresIT {
         }
     }
 
-    @BeforeEach
-    void watchLog() {
-        LOGGER.addHandler(handler);
-    }
-
-    @AfterEach
-    void leaveLog() {
-        LOGGER.removeHandler(handler);
-    }
-
     private void logInAs(String options) {
         kafka.set("bootstrap.servers", "127.0.0.1:" + LOGIN_PORT);
         kafka.set("security.protocol", "SASL_PLAINTEXT");
@@ -112,17 +87,13 @@ class OutboxKafkaFailuresIT {
         kafka.set("sasl.jaas.config", LOGIN + " " + options + ";");
     }
 
-    private static void awaitCondition(Node node, Condition condition) {
-        eventually().until(() -> state(node).condition() == condition);
-    }
-
     @Test
     void aFailedLoginIsReportedAndRetried() throws Exception {
         logInAs("username=\"billing\" password=\"Secret-71\"");
         kafka.publish(0, "a", 1, 1);
         Node node = kafka.start(effects::add);
-        awaitCondition(node, Condition.FAILING);
-        assertThat(state(node).text()).startsWith("The login failed.");
+        awaitState(node, State.NOT_RECEIVING);
+        assertThat(status(node).detail()).startsWith("The login failed.");
 
         var form = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096);
         kafka.admin
@@ -130,9 +101,9 @@ class OutboxKafkaFailuresIT {
                 .all()
                 .get();
 
-        eventually().until(() -> effects.size() == 1 && String.join("\n", log).contains("OUTBOX-522"));
-        assertThat(state(node).condition()).isEqualTo(Condition.WORKING);
-        assertThat(String.join("\n", log)).containsOnlyOnce("OUTBOX-521").doesNotContain("Secret-71");
+        eventually().until(() -> effects.size() == 1 && log.text().contains("OUTBOX-522"));
+        assertThat(status(node).state()).isEqualTo(State.RECEIVING);
+        assertThat(log.text()).containsOnlyOnce("OUTBOX-521").doesNotContain("Secret-71");
     }
 
     @Test
@@ -148,23 +119,23 @@ class OutboxKafkaFailuresIT {
         Node node;
         try {
             node = kafka.start(step -> {
-                if (step.number() > 1 && state(self.get()).condition() == Condition.FAILING) {
+                if (step.number() > 1 && status(self.get()).state() == State.NOT_RECEIVING) {
                     whileCutOff.add(step);
                 }
                 effects.add(step);
                 permits.acquireUninterruptibly();
             });
             self.set(node);
-            awaitCondition(node, Condition.FAILING);
+            awaitState(node, State.NOT_RECEIVING);
         } finally {
             BROKER.start();
         }
         eventually().until(() -> !effects.isEmpty());
-        awaitCondition(node, Condition.WORKING);
+        awaitState(node, State.RECEIVING);
 
         BROKER.kill();
         try {
-            awaitCondition(node, Condition.FAILING);
+            awaitState(node, State.NOT_RECEIVING);
             permits.release(100);
         } finally {
             BROKER.start();
@@ -172,7 +143,7 @@ class OutboxKafkaFailuresIT {
 
         eventually().until(() -> effects.contains(new Step("a", 3)));
         assertThat(whileCutOff).isEmpty();
-        awaitCondition(node, Condition.WORKING);
+        awaitState(node, State.RECEIVING);
     }
 
     @Test
@@ -185,7 +156,7 @@ class OutboxKafkaFailuresIT {
 
         eventually().until(() -> kafka.committed(0) == 2);
         assertThat(effects).containsExactly(new Step("a", 1), new Step("a", 2));
-        assertThat(log).anyMatch(line -> line.startsWith("OUTBOX-521") && line.contains("For a moment"));
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("OUTBOX-521") && line.contains("For a moment"));
     }
 
     @Test
@@ -194,12 +165,14 @@ class OutboxKafkaFailuresIT {
         ERROR.set(new ExceptionInInitializerError(new IllegalStateException("zip file closed")));
         kafka.publish(0, "a", 1, 1);
         Node dead = kafka.start(step -> {});
-        awaitCondition(dead, Condition.DEAD);
+        awaitState(dead, State.STOPPED);
+        assertThat(status(dead).needsRestart()).isTrue();
 
         kafka.start(effects::add);
 
         eventually().until(() -> effects.size() == 1);
-        assertThat(log).anyMatch(line -> line.startsWith("OUTBOX-523") && line.contains("Restart the application"));
+        assertThat(log.lines())
+                .anyMatch(line -> line.startsWith("OUTBOX-523") && line.contains("Restart the application"));
     }
 
     @Test
@@ -224,12 +197,12 @@ class OutboxKafkaFailuresIT {
         kafka.publish(0, "a", 3, 3);
         Node node = kafka.start(effects::add);
         eventually().until(() -> kafka.committed(0) >= 2);
-        assertThat(state(node).text()).contains("blocked at offset 2");
+        eventually().until(() -> status(node).detail().contains("blocked at offset 2"));
 
         kafka.publish(1, "b", 1, 1);
 
         eventually().until(() -> kafka.committed(1) == 1);
         assertThat(effects).containsExactly(new Step("a", 1), new Step("a", 2), new Step("b", 1));
-        assertThat(log).anyMatch(line -> line.startsWith("OUTBOX-527") && line.contains("offset 2"));
+        assertThat(log.lines()).anyMatch(line -> line.startsWith("OUTBOX-527") && line.contains("offset 2"));
     }
 }

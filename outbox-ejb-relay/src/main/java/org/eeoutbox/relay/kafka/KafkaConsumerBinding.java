@@ -43,6 +43,9 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
         });
         Map<String, String> defaults =
                 new HashMap<>(Map.of(DESERIALIZER, BYTES, "group.id", group, "auto.offset.reset", "earliest"));
+        if (isView(incoming)) {
+            defaults.remove("group.id");
+        }
         defaults.putAll(KafkaBinding.loginDefaults(
                 name -> Optional.ofNullable(incoming.attributes().get(name))));
         ofServer(incoming).ifPresent(server -> defaults.putAll(server.defaults()));
@@ -63,6 +66,14 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
             }
         }
         return defaults;
+    }
+
+    /** Each node needs the whole topic for a view in memory, and outbox-kafka reads that if the channel has no group. */
+    private static boolean isView(Settings incoming) {
+        return KafkaBinding.isOwn(incoming.connector())
+                && incoming.attributes().getOrDefault("commit-strategy", "").equalsIgnoreCase("ignore")
+                && !incoming.isOn("enable.auto.commit")
+                && !incoming.hasSharedState();
     }
 
     @Override

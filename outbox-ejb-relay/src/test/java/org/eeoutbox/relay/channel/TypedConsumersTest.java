@@ -169,6 +169,15 @@ class TypedConsumersTest {
         }
     }
 
+    @Connector("outbox-keeping-kafka")
+    static class OwnSource extends Source {}
+
+    static class IdempotentPojo {
+        @Incoming("in")
+        @Idempotent("billing")
+        void on(Plain event) {}
+    }
+
     /** The inbox's part, which the server suites cover. */
     static class JsonOnly implements ConsumerSupport {
         @Override
@@ -373,6 +382,26 @@ class TypedConsumersTest {
                 .containsEntry("bootstrap.servers", "kafka:9092")
                 .containsEntry("sasl.mechanism", "PLAIN")
                 .doesNotContainKey("acks");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "outbox-keeping-kafka, false, retry, false",
+        "outbox-keeping-kafka, true, retry, true",
+        "outbox-keeping-kafka, false, park, true",
+        "keeping-kafka, false, retry, true"
+    })
+    void aViewHasNoGroupUnlessItsNodesShareState(String connector, boolean inbox, String onFailure, boolean grouped) {
+        start(
+                List.of(Raw.class, OwnSource.class, inbox ? IdempotentPojo.class : Pojo.class),
+                IN + "connector",
+                connector,
+                IN + "commit-strategy",
+                "ignore",
+                "outbox.consumer.in.on-failure",
+                onFailure);
+
+        assertThat(attributes("in").containsKey("group.id")).isEqualTo(grouped);
     }
 
     private static Map<String, String> attributes(String channel) {
