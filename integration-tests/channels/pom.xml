@@ -216,7 +216,7 @@
       <id>full</id>
       <properties>
         <excludedGroups/>
-        <kafka.old.tests>*KafkaChannelIT#batchesAbove*</kafka.old.tests>
+        <kafka.old.tests>*KafkaChannelIT#batchesAbove*, OutboxKafkaPositionsIT</kafka.old.tests>
       </properties>
     </profile>
     <profile>

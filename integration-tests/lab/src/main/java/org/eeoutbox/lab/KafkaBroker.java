@@ -57,12 +57,16 @@ public final class KafkaBroker implements BrokerProcess {
      * @return the running broker, which creates no topics automatically
      */
     public KafkaBroker startSecondNode() {
-        int secondPort = Ports.choose(0);
-        return builder()
-                .port(secondPort)
-                .config("node.id", "2")
+        return startNode(2, builder());
+    }
+
+    /** Starts a further broker of this cluster, which creates no topics automatically. Close it before this one. */
+    public KafkaBroker startNode(int id, Builder options) {
+        int nodePort = Ports.choose(0);
+        return options.port(nodePort)
+                .config("node.id", Integer.toString(id))
                 .config("process.roles", "broker")
-                .config("listeners", "PLAINTEXT://127.0.0.1:" + secondPort)
+                .config("listeners", "PLAINTEXT://127.0.0.1:" + nodePort + Builder.addresses(options.listeners))
                 .config("controller.quorum.voters", "1@" + controller)
                 .config("auto.create.topics.enable", "false")
                 .start();

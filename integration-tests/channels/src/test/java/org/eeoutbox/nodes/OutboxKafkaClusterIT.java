@@ -1,0 +1,178 @@
+package org.eeoutbox.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.nodes.KafkaNodes.awaitState;
+import static org.eeoutbox.nodes.KafkaNodes.lag;
+import static org.eeoutbox.nodes.KafkaNodes.status;
+import static org.eeoutbox.nodes.TwoNodes.eventually;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.eeoutbox.internal.connector.IncomingStatus.State;
+import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.Ports;
+import org.eeoutbox.nodes.Node.Step;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three brokers with one partition each. The first is the group's coordinator, so commits succeed while the third fails. */
+class OutboxKafkaClusterIT {
+
+    private static final List<Forwarder> NETWORK = new ArrayList<>();
+    private static final List<KafkaBroker> BROKERS = new ArrayList<>();
+
+    @AutoClose
+    private final KafkaNodes kafka = new KafkaNodes(BROKERS.get(0), OutboxKafkaClusterIT::createTopic);
+
+    private final BlockingQueue<Step> effects = new LinkedBlockingQueue<>();
+
+    @BeforeAll
+    static void startCluster() throws Exception {
+        KafkaBroker first = behindForwarder().start();
+        BROKERS.add(first);
+        try (Admin admin = admin()) {
+            // It creates the topic of the offsets, while there is only this broker.
+            admin.listConsumerGroupOffsets("any").all().get();
+        }
+        BROKERS.add(first.startNode(2, behindForwarder()));
+        BROKERS.add(first.startNode(3, behindForwarder()));
+    }
+
+    private static KafkaBroker.Builder behindForwarder() {
+        Forwarder forwarder = new Forwarder(Ports.choose(0));
+        NETWORK.add(forwarder);
+        return KafkaBroker.builder()
+                .listener("CONSUMERS", forwarder.target(), forwarder.port())
+                .config("broker.session.timeout.ms", "9000");
+    }
+
+    private static Admin admin() {
+        return Admin.create(Map.of("bootstrap.servers", BROKERS.get(0).bootstrapServers()));
+    }
+
+    private static void createTopic(String name) {
+        try (Admin admin = admin()) {
+            eventually().until(() -> admin.describeCluster().nodes().get().size() == 3);
+            admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3)))))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        }
+    }
+
+    @AfterAll
+    static void stopCluster() throws Exception {
+        for (int index = BROKERS.size() - 1; index >= 0; index--) {
+            BROKERS.get(index).close();
+        }
+        for (Forwarder forwarder : NETWORK) {
+            forwarder.close();
+        }
+    }
+
+    @BeforeEach
+    void connectThroughTheForwarders() {
+        kafka.set("bootstrap.servers", "127.0.0.1:" + NETWORK.get(0).port());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void anUnreachableBrokersPartitionIsNamedWhileTheOthersGoOn(String protocol) throws Exception {
+        kafka.useProtocol(protocol);
+        Node node = kafka.start(effects::add);
+        awaitState(node, State.RECEIVING);
+
+        NETWORK.get(2).cut();
+        try {
+            kafka.publish(2, "waiting", 1, 500);
+            awaitState(node, State.NOT_RECEIVING);
+            kafka.publish(1, "passing", 1, 1);
+            eventually().until(() -> kafka.committed(1) == 1);
+
+            eventually()
+                    .untilAsserted(() -> assertThat(status(node).detail())
+                            .isEqualTo(
+                                    "The leader of the partition %s-2, 127.0.0.1:%d, does not answer.",
+                                    kafka.topic, NETWORK.get(2).port()));
+            assertThat(effects).containsExactly(new Step("passing", 1));
+            assertThat(lag(node, 2)).isNaN();
+        } finally {
+            NETWORK.get(2).restore();
+        }
+
+        eventually().until(() -> effects.size() == 501 && lag(node, 2) == 0);
+        awaitState(node, State.RECEIVING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aPartitionWithoutLeaderLeavesTheOthersLagRight(String protocol) throws Exception {
+        kafka.useProtocol(protocol);
+        try (var producer = kafka.producer(Map.of())) {
+            for (int number = 1; number <= 20_000; number++) {
+                var unused = producer.send(kafka.record(0, new Step("a", number), 0));
+                unused = producer.send(kafka.record(1, new Step("b", number), 0));
+            }
+        }
+        kafka.publish(2, "c", 1, 1);
+        Semaphore permits = new Semaphore(0);
+        Node node;
+        BROKERS.get(2).stop();
+        try {
+            node = kafka.start(step -> {
+                permits.acquireUninterruptibly();
+                effects.add(step);
+            });
+            awaitState(node, State.NOT_RECEIVING);
+
+            eventually().untilAsserted(() -> {
+                assertThat(status(node).detail()).isEqualTo("The partition %s-2 has no leader.", kafka.topic);
+                assertThat(List.of(lag(node, 0), lag(node, 1), lag(node, 2)))
+                        .containsExactly(20_000.0, 20_000.0, Double.NaN);
+            });
+        } finally {
+            permits.release(Integer.MAX_VALUE);
+            BROKERS.get(2).start();
+        }
+
+        eventually().until(() -> kafka.committed(2) == 1);
+        awaitState(node, State.RECEIVING);
+    }
+
+    /** The idle brokers keep their fetches open, so a request on the consumer's connections would block it again and again. */
+    @Test
+    void measuringTheLagDelaysNoRecord() throws Exception {
+        kafka.set("fetch.max.wait.ms", "20000");
+        Node node = kafka.start(effects::add);
+        awaitState(node, State.RECEIVING);
+        List<Duration> delays = new ArrayList<>();
+
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        for (int number = 1; System.nanoTime() - end < 0; number++) {
+            kafka.publish(0, "a", number, number);
+            long storedAt = System.nanoTime();
+            assertThat(effects.poll(1, TimeUnit.MINUTES)).isEqualTo(new Step("a", number));
+            delays.add(Duration.ofNanos(System.nanoTime() - storedAt));
+        }
+
+        assertThat(delays)
+                .as("a busy machine may cause one such delay, but not one for each measurement")
+                .filteredOn(delay -> delay.toMillis() > 800)
+                .hasSizeLessThan(2);
+        eventually().until(() -> lag(node, 0) + lag(node, 1) + lag(node, 2) == 0);
+    }
+}
