@@ -222,6 +222,27 @@ public interface OutboxOperations {
     }
 
     /**
+     * Deletes all events of a {@linkplain org.eeoutbox.spi.Tenants tenant}: pending, scheduled, waiting, quarantined and
+     * parked ones, and the history. Also deletes its blocks, counters and inbox sequences, and replaces its aggregates' ids
+     * in their audit entries. The inbox's keys stay until they expire, so that a redelivery takes no effect again.
+     *
+     * <p>Works in the tenant's store and in the default one; on a {@linkplain #store chosen store}, only there. Stop the
+     * tenant's work first, since nothing here keeps it from firing. Brokers keep their copies, and an event that is being
+     * sent may still arrive.
+     *
+     * <p>Scans the tables, and deletes in short transactions. After a failure, call it again. The database user needs the
+     * role {@code outbox_eraser}.
+     *
+     * @param tenant its exact name; it need not exist any more
+     * @param intent the reason; a dry run only counts
+     * @return the rows per table; not done if there were none, or if some remain
+     * @throws org.eeoutbox.OutboxOperationException if no tenant can have that name, or its store is no longer listed
+     */
+    default Erasure eraseTenant(String tenant, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure.");
+    }
+
+    /**
      * Sends published events once more, with their ids: whatever recognises duplicates will drop them. They leave in the
      * order in which they were published, beside new events, and stand in nobody's way. Events that wait already, or
      * that are in quarantine, are passed over. In transactions of at most 500. Events that were parked for a consumer match

@@ -9,12 +9,10 @@ import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
-import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
-import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,12 +33,11 @@ final class AggregateEraser {
     private final boolean amongTenants;
     private final QualifiedId id;
     private final AggregateRows own;
+    private final ErasureSteps steps;
     private DetachedHistory detached = DetachedHistory.ABSENT;
 
     /** Its own channel comes first, so that none of its events is parked after the copies are gone. */
     private final List<AggregateRows> channels = new ArrayList<>();
-
-    private final Map<String, Long> erased = new TreeMap<>();
 
     AggregateEraser(
             Transactions transactions, Audit audit, Intent intent, AggregateKey aggregate, boolean amongTenants) {
@@ -51,6 +48,7 @@ final class AggregateEraser {
         this.amongTenants = amongTenants;
         this.id = amongTenants ? QualifiedId.parse(aggregate.id()) : new QualifiedId(Optional.empty(), aggregate.id());
         this.own = new AggregateRows(aggregate, id.plain());
+        this.steps = new ErasureSteps(transactions, "erase the aggregate");
     }
 
     Erasure run(boolean includeUnpublished) {
@@ -61,11 +59,11 @@ final class AggregateEraser {
         boolean hasRows = !found.isEmpty();
         List<AggregateKey> keys =
                 channels.stream().map(AggregateRows::aggregate).toList();
-        Optional<String> obstacle = step(session -> StrayCopies.obstacle(session.sql(), keys));
+        Optional<String> obstacle = steps.run(session -> StrayCopies.obstacle(session.sql(), keys));
         if (obstacle.isPresent()) {
             return refuse(obstacle.get(), found);
         }
-        Namesakes namesakes = step(session -> Namesakes.find(session.sql(), id, amongTenants, keys, hasRows));
+        Namesakes namesakes = steps.run(session -> Namesakes.find(session.sql(), id, amongTenants, keys, hasRows));
         String elsewhere = otherChannels + namesakes.advice();
         boolean tenantOmitted = !namesakes.tenants().isEmpty();
         if (tenantOmitted && !hasRows) {
@@ -88,7 +86,7 @@ final class AggregateEraser {
                             + " them too (--include-unpublished).",
                     found);
         }
-        boolean floorInUse = isFloorInUse();
+        boolean floorInUse = steps.isFloorInUse();
         String result = hasRows ? "The aggregate is erased." : ONLY_MENTIONS;
         if (!reachesAll) {
             result = DetachedHistory.incomplete(transactions.names());
@@ -110,14 +108,14 @@ final class AggregateEraser {
             for (AggregateRows rows : channels) {
                 erase(rows, includeUnpublished, floorInUse);
             }
-            repeat(AggregateRows.INBOX, session -> own.eraseInbox(session.sql()));
-            mentions.redact().forEach((name, count) -> erased.merge(name, count, Long::sum));
+            steps.repeat(AggregateRows.INBOX, session -> own.eraseInbox(session.sql()));
+            mentions.redact().forEach(steps::add);
             boolean done = count().isEmpty() && mentions.count().isEmpty();
             String explanation = done
                     ? expected.explanation()
                     : "The erasure is incomplete: the aggregate got new data meanwhile. Stop firing its events and erase it again.";
-            record(explanation + " Rows: " + erased);
-            return new Erasure(done && expected.done(), explanation, erased);
+            record(explanation + " Rows: " + steps.erased());
+            return new Erasure(done && expected.done(), explanation, steps.erased());
         } catch (OutboxStoreException e) {
             throw new OutboxStoreException(
                     "The erasure is incomplete, and the aggregate may be blocked until you run it again. "
@@ -133,7 +131,7 @@ final class AggregateEraser {
     private String findChannels() {
         channels.add(own);
         List<String> others = new ArrayList<>();
-        for (String name : step(session -> new ParkedCopies(session.sql()).channels())) {
+        for (String name : steps.run(session -> new ParkedCopies(session.sql()).channels())) {
             if (name.equals(aggregate.channel())) {
                 continue;
             }
@@ -142,7 +140,7 @@ final class AggregateEraser {
             if (ParkingChannel.parse(name).orElseThrow().isOf(aggregate.channel())) {
                 channels.add(rows);
             } else if (count(rows, AggregateRows.COUNTER) > 0
-                    || !step(session -> rows.shards(session.sql())).isEmpty()) {
+                    || !steps.run(session -> rows.shards(session.sql())).isEmpty()) {
                 others.add(name);
             }
         }
@@ -153,49 +151,18 @@ final class AggregateEraser {
     }
 
     private void erase(AggregateRows rows, boolean includeUnpublished, boolean floorInUse) {
-        long last = step(session -> rows.lastSequence(session.sql()));
-        for (int shard : step(session -> rows.shards(session.sql()))) {
-            eraseShard(rows.aggregate(), shard, includeUnpublished);
-        }
+        long last = steps.run(session -> rows.lastSequence(session.sql()));
+        steps.eraseUnpublished(rows, includeUnpublished);
         if (floorInUse) {
-            step(session -> {
-                SequenceFloor.raiseStart(session.sql(), last);
-                return true;
-            });
+            steps.raiseFloor(last);
         }
-        // A new counter would number events below those that are left.
-        add(
-                AggregateRows.COUNTER,
-                step(session -> rows.shards(session.sql()).isEmpty() ? rows.eraseCounter(session.sql(), last) : 0));
-        Instant now = step(session -> session.sql().now());
-        repeat(AggregateRows.HISTORY, session -> {
-            // A replay must not copy rows while they are deleted. The final count finds earlier copies.
-            session.lockAgainstOperators(rows.aggregate().channel());
-            return HistoryLookUp.run(session.sql(), lookUp -> rows.eraseHistory(lookUp, AggregateRows.HISTORY, now));
-        });
+        steps.add(AggregateRows.COUNTER, steps.run(session -> rows.eraseCounter(session.sql(), last)));
+        Instant now = steps.run(session -> session.sql().now());
+        steps.repeat(AggregateRows.HISTORY, session -> rows.eraseHistory(session, AggregateRows.HISTORY, now));
         if (detached == DetachedHistory.ERASABLE) {
-            repeat(DetachedHistory.TABLE, session -> rows.eraseHistory(session.sql(), DetachedHistory.TABLE, now));
+            steps.repeat(DetachedHistory.TABLE, session -> rows.eraseHistory(session, DetachedHistory.TABLE, now));
         }
-        repeat(AggregateRows.AUDIT, session -> rows.redactAudit(session.sql()));
-    }
-
-    private void eraseShard(AggregateKey key, int shard, boolean includeUnpublished) {
-        UnpublishedEvents.Step step;
-        do {
-            step = step(session -> {
-                session.lockIfServed(new ShardId(key.channel(), shard));
-                UnpublishedEvents events = new UnpublishedEvents(session.sql(), session.dialect(), key, shard);
-                return includeUnpublished ? events.erase(AggregateRows.STEP) : events.eraseUnusedBlock();
-            });
-            step.rows().forEach(this::add);
-        } while (step.more());
-    }
-
-    /** Raising the floor for the first time changes the numbering of all new aggregates, which one erasure should not. */
-    private boolean isFloorInUse() {
-        return step(session ->
-                session.sql().exists("SELECT 1 FROM outbox_schema WHERE version = ?", SequenceFloor.SCHEMA_VERSION)
-                        && SequenceFloor.START.read(session.sql()) > 0);
+        steps.repeat(AggregateRows.AUDIT, session -> rows.redactAudit(session.sql()));
     }
 
     private Map<String, Long> count() {
@@ -215,19 +182,7 @@ final class AggregateEraser {
     }
 
     private long count(AggregateRows rows, String table) {
-        return step(session -> rows.count(session.sql(), table));
-    }
-
-    private void repeat(String table, Transactions.Work<Integer> work) {
-        for (int count = step(work); count > 0; count = step(work)) {
-            add(table, count);
-        }
-    }
-
-    private void add(String table, int count) {
-        if (count > 0) {
-            erased.merge(table, (long) count, Long::sum);
-        }
+        return steps.run(session -> rows.count(session.sql(), table));
     }
 
     private Erasure refuse(String explanation, Map<String, Long> found) {
@@ -245,13 +200,9 @@ final class AggregateEraser {
                 reason.length() <= Intent.MAX_REASON
                         ? reason
                         : reason.substring(0, reason.offsetByCodePoints(Intent.MAX_REASON, -1)));
-        step(session -> {
+        steps.run(session -> {
             audit.about(session.sql(), "erase", redacted, anonymous, null, detail);
             return true;
         });
-    }
-
-    private <T> T step(Transactions.Work<T> work) {
-        return transactions.run("erase the aggregate", work);
     }
 }

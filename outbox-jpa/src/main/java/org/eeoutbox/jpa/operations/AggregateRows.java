@@ -29,8 +29,7 @@ final class AggregateRows {
     static final String AUDIT = "outbox_audit";
     static final String ERASED = "[erased]";
 
-    private static final List<String> SHARDED = Stream.concat(
-                    UnpublishedEvents.TABLES.stream(), Stream.of("outbox_blocked"))
+    static final List<String> SHARDED = Stream.concat(UnpublishedEvents.TABLES.stream(), Stream.of("outbox_blocked"))
             .toList();
 
     /** History comes after the tables that feed it, so that reading them in turn misses no event. */
@@ -43,7 +42,7 @@ final class AggregateRows {
     private static final String KEY = ANY_CHANNEL + " AND channel = ?";
 
     /** For rows that take a statement each. */
-    private static final int SMALL_STEP = 100;
+    static final int SMALL_STEP = 100;
 
     private static final int COUNTER_TIMEOUT_SECONDS = 30;
 
@@ -118,12 +117,26 @@ final class AggregateRows {
 
     /** Waits for a transaction that is firing for the aggregate, and keeps the counter if that advances it. */
     int eraseCounter(Sql sql, long last) throws SQLException {
+        // A new counter would number events below those that are left.
+        if (!shards(sql).isEmpty()) {
+            return 0;
+        }
         return sql.withTimeout(COUNTER_TIMEOUT_SECONDS)
                 .update("DELETE FROM " + COUNTER + KEY + " AND last_sequence = ?", key(last));
     }
 
+    /** Erases a step's rows from the history, or from the detached one. */
+    int eraseHistory(Session session, String table, Instant until) throws SQLException {
+        boolean attached = table.equals(HISTORY);
+        if (attached) {
+            // A replay must not copy rows while they are deleted. The final count finds earlier copies.
+            session.lockAgainstOperators(aggregate.channel());
+        }
+        return HistoryLookUp.runIf(attached, session.sql(), lookUp -> deletePage(lookUp, table, until));
+    }
+
     /** The range of times serves tables that have no index by aggregate. */
-    int eraseHistory(Sql sql, String table, Instant until) throws SQLException {
+    private int deletePage(Sql sql, String table, Instant until) throws SQLException {
         record Published(long position, Instant at) {}
         List<Published> page = sql.list(
                 row -> new Published(row.getLong(1), requireNonNull(sql.instant(row, 2))),

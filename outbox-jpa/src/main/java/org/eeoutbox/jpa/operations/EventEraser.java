@@ -68,12 +68,7 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
         }
         long deleted = 0;
         for (EventInfo event : events) {
-            deleted += HistoryLookUp.run(
-                    sql,
-                    lookUp -> lookUp.update(
-                            "DELETE FROM outbox_published WHERE id = ? AND published_at >= ?",
-                            event.id(),
-                            Finder.earliest(event.id())));
+            deleted += delete(sql, AggregateRows.HISTORY, event.id());
         }
         Map<String, Long> rows = new TreeMap<>(Map.of(AggregateRows.HISTORY, deleted));
         if (detached == DetachedHistory.ERASABLE) {
@@ -88,9 +83,18 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
                 : new Erasure(true, "Event " + id + " is erased from the history.", rows);
     }
 
+    /** Deletes an event from the history, or from the detached one. */
+    static int delete(Sql sql, String table, UUID id) throws SQLException {
+        return HistoryLookUp.runIf(
+                table.equals(AggregateRows.HISTORY),
+                sql,
+                lookUp -> lookUp.update(
+                        "DELETE FROM " + table + " WHERE id = ? AND published_at >= ?", id, Finder.earliest(id)));
+    }
+
     private static long eraseDetached(Sql sql, UUID id) throws SQLException {
         String delete = "DELETE FROM " + DetachedHistory.TABLE + " WHERE published_at >= ? AND ";
-        long deleted = sql.update(delete + "id = ?", Finder.earliest(id), id);
+        long deleted = delete(sql, DetachedHistory.TABLE, id);
         for (String channel : new ParkedCopies(sql).channels()) {
             deleted += sql.update(
                     delete + "channel = ? AND headers LIKE ? ESCAPE '!'",

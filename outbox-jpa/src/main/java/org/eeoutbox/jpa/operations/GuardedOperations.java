@@ -132,6 +132,12 @@ public class GuardedOperations implements OutboxOperations {
     }
 
     @Override
+    public Erasure eraseTenant(String tenant, Intent intent) {
+        return TenantEraser.sum(
+                access().inStoresOf(tenant, in -> in.operations().eraseTenant(tenant, intent)));
+    }
+
+    @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return access().change(Subject.of(criteria), in -> in.operations().replay(criteria, intent, progress));
     }

@@ -143,6 +143,11 @@ final class JdbcOperations implements OutboxOperations {
     }
 
     @Override
+    public Erasure eraseTenant(String tenant, Intent intent) {
+        return new TenantEraser(transactions, audit, intent, TenantRows.validName(tenant)).run();
+    }
+
+    @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return new Replay(transactions, audit, intent).run(criteria, progress);
     }

@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.operations;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,7 +14,6 @@ import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
-import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.spi.Tenants;
@@ -90,6 +91,24 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
         });
     }
 
+    /**
+     * Runs an operation in the chosen store, or else in a tenant's own and in the default one, which has what was parked
+     * while the tenant was unknown. Returns the results by store.
+     */
+    <T> Map<String, T> inStoresOf(String tenant, Function<Target, T> operation) {
+        String actor = context.operator();
+        String valid = TenantRows.validName(tenant);
+        return context.withoutTransaction(() -> {
+            Map<String, T> results = new LinkedHashMap<>();
+            for (Store store :
+                    chosen.isPresent() ? List.of(named(chosen.get())) : List.of(of(valid), stores.defaultStore())) {
+                results.computeIfAbsent(
+                        store.name(), name -> operation.apply(new Target(store, actor, true, Optional.empty())));
+            }
+            return results;
+        });
+    }
+
     /** An id that names a tenant may also be a plain id of the current one, which its users can choose. */
     private void requireUnambiguous(AggregateKey key, String current, String actor) {
         if (!QualifiedId.belongsTo(key.id(), current)) {
@@ -119,8 +138,7 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
 
     String storeOf(String tenant) {
         context.viewer();
-        String valid =
-                EventCriteria.in(EventState.PENDING).tenant(tenant).tenant().orElseThrow();
+        String valid = TenantRows.validName(tenant);
         return context.withoutTransaction(() -> of(valid).name());
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.NullMarked;
 final class StrayCopies {
 
     private static final int NAMED = 10;
+    private static final String TENANT_HEADER = "ce." + TenantNames.ATTRIBUTE;
+    private static final String IS_COPY = "e.channel LIKE '%" + Parking.SEPARATOR + "%'";
 
     private StrayCopies() {}
 
@@ -62,25 +65,47 @@ final class StrayCopies {
                         + " when it has been delivered, and then erase the aggregate again.");
     }
 
+    /** A tenant's copies in a table whose ids are not that tenant's. */
+    static List<UUID> ofTenant(Sql sql, String table, String tenant) throws SQLException {
+        Conditions rows = new Conditions()
+                .and(IS_COPY)
+                .and("NOT (" + TenantRows.ID_MATCHES + ")", TenantRows.idsOf(tenant))
+                .and("e.headers LIKE ? ESCAPE '!'", Headers.pattern(TENANT_HEADER, tenant));
+        return find(sql, table, rows, tenant::equals);
+    }
+
+    /** Other tenants' copies in a table whose plain ids look like those of a tenant. */
+    static List<UUID> underIdsOf(Sql sql, String table, String tenant) throws SQLException {
+        Conditions rows = new Conditions()
+                .and(IS_COPY)
+                .and(TenantRows.ID_MATCHES, TenantRows.idsOf(tenant))
+                .and("e.headers NOT LIKE ? ESCAPE '!'", Headers.pattern(TENANT_HEADER, tenant));
+        return find(sql, table, rows, name -> !name.equals(tenant));
+    }
+
     private static List<UUID> find(Sql sql, String table, AggregateKey key, String id, Predicate<String> ofTenant)
             throws SQLException {
+        Conditions rows = new Conditions()
+                .and("e.aggregatetype = ? AND e.aggregateid = ? AND e.channel = ?", key.type(), id, key.channel());
+        return find(sql, table, rows, ofTenant);
+    }
+
+    private static List<UUID> find(Sql sql, String table, Conditions rows, Predicate<String> ofTenant)
+            throws SQLException {
+        rows.and("e.headers LIKE ?", "%" + TenantNames.ATTRIBUTE + "%");
         List<Optional<UUID>> copies = sql.list(
                 row -> {
-                    String tenant = Headers.fromDamagedColumn(row.getString(2)).get("ce." + TenantNames.ATTRIBUTE);
+                    String tenant = Headers.fromDamagedColumn(row.getString(2)).get(TENANT_HEADER);
                     boolean matches =
                             tenant != null && TenantNames.whyInvalid(tenant).isEmpty() && ofTenant.test(tenant);
                     return matches ? Optional.of(sql.syntax().uuid(row, 1)) : Optional.empty();
                 },
-                "SELECT id, headers FROM " + table
-                        + " WHERE aggregatetype = ? AND aggregateid = ? AND channel = ? AND headers LIKE ?",
-                key.type(),
-                id,
-                key.channel(),
-                "%" + TenantNames.ATTRIBUTE + "%");
+                "SELECT e.id, e.headers FROM " + table + " e" + rows.where(),
+                rows.parameters());
         return copies.stream().flatMap(Optional::stream).toList();
     }
 
-    private static String list(List<UUID> copies) {
+    static String list(List<UUID> copies) {
         return copies.stream().limit(NAMED).map(UUID::toString).collect(joining(", "))
                 + (copies.size() > NAMED ? " and " + (copies.size() - NAMED) + " more" : "");
     }

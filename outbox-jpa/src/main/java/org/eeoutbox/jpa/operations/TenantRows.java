@@ -8,6 +8,8 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds tenants' rows in SQL. */
@@ -24,6 +26,11 @@ final class TenantRows {
     private static final int NAMED = 10;
 
     private TenantRows() {}
+
+    /** Returns the name, or throws an {@link org.eeoutbox.OutboxOperationException} if no tenant can have it. */
+    static String validName(String tenant) {
+        return EventCriteria.in(EventState.PENDING).tenant(tenant).tenant().orElseThrow();
+    }
 
     /** The parameter of {@link #ID_MATCHES} for all ids of a tenant. */
     static String idsOf(String tenant) {

@@ -8,7 +8,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.function.Executable;
@@ -20,7 +21,12 @@ final class BeforeStatement {
 
     /** Runs the action before the first statement that contains the text is prepared. */
     static DataSource once(DataSource source, String text, Executable action) {
-        AtomicBoolean done = new AtomicBoolean();
+        return each(source, text, List.of(action));
+    }
+
+    /** The same with one action for each of the first such statements. */
+    static DataSource each(DataSource source, String text, List<Executable> actions) {
+        Queue<Executable> remaining = new ConcurrentLinkedQueue<>(actions);
         return proxy(DataSource.class, (pool, open, credentials) -> {
             Object result = call(source, open, credentials);
             if (!(result instanceof Connection)) {
@@ -28,9 +34,11 @@ final class BeforeStatement {
             }
             return proxy(Connection.class, (connection, method, arguments) -> {
                 if (method.getName().equals("prepareStatement")
-                        && arguments[0].toString().contains(text)
-                        && done.compareAndSet(false, true)) {
-                    action.execute();
+                        && arguments[0].toString().contains(text)) {
+                    Executable action = remaining.poll();
+                    if (action != null) {
+                        action.execute();
+                    }
                 }
                 return call(result, method, arguments);
             });

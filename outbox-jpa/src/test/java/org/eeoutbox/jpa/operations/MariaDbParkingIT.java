@@ -5,7 +5,7 @@ import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class MariaDbParkingIT extends TenantContract {
+class MariaDbParkingIT extends TenantErasureContract {
 
     @AutoClose
     private static final MariaDbServer SERVER = MariaDbServer.start();

@@ -5,7 +5,7 @@ import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class MySqlParkingIT extends TenantContract {
+class MySqlParkingIT extends TenantErasureContract {
 
     @AutoClose
     private static final MySqlServer SERVER = MySqlServer.start();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class PostgreSqlParkingIT extends TenantContract {
+class PostgreSqlParkingIT extends TenantErasureContract {
 
     @AutoClose
     private static PostgreSqlServer postgres;

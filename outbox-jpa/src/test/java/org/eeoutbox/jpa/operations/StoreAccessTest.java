@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxOperationException;
@@ -14,6 +15,7 @@ import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -69,6 +71,38 @@ class StoreAccessTest {
         assertThat(beans.polled).containsOnly("acme");
         assertThat(left(shared)).containsExactly("42", "small/42");
         assertThat(shared.rows("SELECT id FROM outbox_audit")).isEmpty();
+    }
+
+    @Test
+    void aTenantIsErasedInItsOwnStoreAndInTheDefaultOne() throws SQLException {
+        shared.quarantined(Event.of("acme/7", 1), "x", "x");
+        beans.tenant = Optional.of("small");
+
+        Erasure erasure = operations.eraseTenant("acme", WHY);
+
+        assertThat(erasure.done()).isTrue();
+        assertThat(erasure.rows()).isEqualTo(Map.of("outbox_quarantine", 3L));
+        assertThat(left(acme)).isEmpty();
+        assertThat(left(shared)).containsExactly("42", "small/42");
+        assertThat(operations.eraseTenant("acme", WHY).explanation()).contains("Searched: acme, default");
+
+        assertThat(operations.eraseTenant("small", WHY).done()).isTrue();
+        assertThat(left(shared)).containsExactly("42");
+    }
+
+    @Test
+    void aTenantWithoutAStoreIsErasedInAChosenOneByAnOperator() throws SQLException {
+        acme.quarantined(Event.of("gone/7", 1), "x", "x");
+        shared.quarantined(Event.of("gone/7", 1), "x", "x");
+
+        assertThat(catchThrowable(() -> operations.eraseTenant("gone", WHY))).hasMessageContaining("choose it by name");
+        assertThat(operations.store("acme").eraseTenant("gone", WHY).done()).isTrue();
+        beans.roles = Set.of("viewer");
+        assertThat(catchThrowable(() -> operations.store("default").eraseTenant("gone", WHY)))
+                .isInstanceOf(OutboxRoleRequiredException.class);
+
+        assertThat(left(acme)).containsExactly("acme/2026/17", "acme/42");
+        assertThat(left(shared)).containsExactly("42", "gone/7", "small/42");
     }
 
     @Test

@@ -1,7 +1,10 @@
 package org.eeoutbox.cli;
 
+import jakarta.json.Json;
+import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
@@ -55,6 +58,23 @@ abstract class ChangeCommand extends DatabaseCommand {
     final int report(Report report, BulkOutcome outcome) {
         report.bulk(outcome, dryRun);
         return outcome.done() > 0 && outcome.done() == outcome.matched() ? 0 : Outboxctl.NOT_DONE;
+    }
+
+    final int report(Erasure erasure) {
+        if (isJson()) {
+            JsonObjectBuilder rows = Json.createObjectBuilder();
+            erasure.rows().forEach(rows::add);
+            out().println(Json.createObjectBuilder()
+                    .add("dryRun", dryRun)
+                    .add("done", erasure.done())
+                    .add("explanation", erasure.explanation())
+                    .add("rows", rows)
+                    .build());
+        } else {
+            out().println((dryRun && erasure.done() ? "Would be: " : "") + erasure.explanation());
+            erasure.rows().forEach((table, count) -> out().println("  " + names().value(table) + ": " + count));
+        }
+        return erasure.done() ? 0 : Outboxctl.NOT_DONE;
     }
 
     final void progress(BulkOutcome soFar) {

@@ -1,7 +1,5 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
-import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -72,19 +70,6 @@ final class EraseCommand extends ChangeCommand {
                 ? operations.erase(event, intent)
                 : operations.erase(
                         tenant.key(aggregate.get(0), aggregate.get(1), aggregate.get(2)), includeUnpublished, intent);
-        if (isJson()) {
-            JsonObjectBuilder rows = Json.createObjectBuilder();
-            erasure.rows().forEach(rows::add);
-            out().println(Json.createObjectBuilder()
-                    .add("dryRun", intent.dryRun())
-                    .add("done", erasure.done())
-                    .add("explanation", erasure.explanation())
-                    .add("rows", rows)
-                    .build());
-        } else {
-            out().println((intent.dryRun() && erasure.done() ? "Would be: " : "") + erasure.explanation());
-            erasure.rows().forEach((table, count) -> out().println("  " + names().value(table) + ": " + count));
-        }
-        return erasure.done() ? 0 : Outboxctl.NOT_DONE;
+        return report(erasure);
     }
 }

@@ -38,6 +38,7 @@ import picocli.CommandLine.TypeConversionException;
             ReleaseCommand.class,
             SkipCommand.class,
             EraseCommand.class,
+            EraseTenantCommand.class,
             ReplayCommand.class,
             PauseCommand.class,
             ResumeCommand.class,

@@ -114,6 +114,25 @@ class TenantsTest {
     }
 
     @Test
+    void aWholeTenantIsErasedOnlyWithYes() throws SQLException {
+        assertThat(run("erase-tenant acme --reason r").exitCode()).isEqualTo(1);
+        assertThat(run("erase-tenant --reason r --yes").exitCode()).isEqualTo(2);
+        assertThat(run("erase-tenant " + "x".repeat(65) + " --reason r --yes").exitCode())
+                .isEqualTo(2);
+        assertThat(run("erase-tenant acm --reason r --yes").exitCode()).isEqualTo(1);
+        assertThat(run("erase-tenant acme --reason r --dry-run").out())
+                .contains("Would be: The tenant is erased.", "outbox_quarantine: 1");
+        assertThat(ids("outbox_quarantine")).hasSize(2);
+
+        Answer erased = run("erase-tenant acme --reason r --yes --output json");
+
+        assertThat(erased.exitCode()).isZero();
+        assertThat(erased.json().getJsonObject("rows")).hasToString("{\"outbox_blocked\":1,\"outbox_quarantine\":1}");
+        assertThat(ids("outbox_quarantine")).containsExactly("globex/42");
+        assertThat(ids("outbox_blocked")).containsExactly("globex/42");
+    }
+
+    @Test
     void theOptionIdentifiesATenantWhoseEventsHaveExpired() throws SQLException {
         run("discard --all --reason for-42 --yes");
 
