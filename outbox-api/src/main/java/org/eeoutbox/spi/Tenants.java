@@ -5,6 +5,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the outbox tenant-aware. An application has at most one CDI bean of this type, which must be thread-safe:
@@ -55,12 +56,28 @@ public interface Tenants {
 
     /**
      * Checks the tenant of a delivered event, whose name may come from any producer. Asked for each delivery, outside
-     * any transaction. An event of an unknown tenant fails like any other, and is never skipped.
+     * any transaction. An event of an unknown tenant fails like any other, and is never skipped. If this throws, the
+     * tenant is unavailable: its events wait, and use no attempts.
      *
      * @param tenant a valid name
      * @return whether {@link #runAs} can enter it
      */
     boolean exists(String tenant);
+
+    /**
+     * Says that a tenant has left for good. Its remaining events are then <strong>dropped</strong> instead of
+     * delivered, which is logged and counted. Nothing else retires a tenant. Asked for each delivery, before {@link
+     * #exists} and outside any transaction, so a retired tenant needs neither to exist nor to have a store.
+     *
+     * <p>Answer from a record of the tenant's departure, never from its absence in a list: a new tenant's events can
+     * arrive before this node knows it. If this throws, the events wait.
+     *
+     * @param tenant a valid name
+     * @return false by default
+     */
+    default boolean isRetired(String tenant) {
+        return false;
+    }
 
     /**
      * Runs a call as a tenant, on the calling thread, and restores the thread's state afterwards. Called before the
@@ -96,17 +113,18 @@ public interface Tenants {
     /**
      * Lists the databases that have outbox tables of their own, besides the default store. Asked at the start and then
      * every few seconds, so stores can be added and removed while the application runs. If this throws, the last list
-     * stays in force. All stores have the same kind of database and the same schema name.
+     * stays in force. So if one data source cannot be found, list its name with {@code null}: only that store is then
+     * unavailable. All stores have the same kind of database and the same schema name.
      *
      * @return data sources by the stores' names; empty by default
      */
-    default Map<String, DataSource> stores() {
+    default Map<String, @Nullable DataSource> stores() {
         return Map.of();
     }
 
     /**
      * Names the store in the database to which the persistence unit routes a tenant. Override it where several tenants
-     * share a listed store.
+     * share a listed store. Asked outside any transaction, whenever an event is fired or delivered.
      *
      * @param tenant a tenant's name
      * @return a key of {@link #stores}, or {@link #DEFAULT_STORE}; by default empty, which means the store that is

@@ -132,4 +132,13 @@ public interface ConsumerSupport {
      * @return whether it supplies a working connection to a database that is not read-only
      */
     boolean isDatabaseAvailable();
+
+    /**
+     * Probes the persistence unit as the current tenant, which may have a login or a pool of its own. May block.
+     *
+     * @return whether it gets a working connection
+     */
+    default boolean canTenantConnect() {
+        return true;
+    }
 }

@@ -36,7 +36,16 @@ public interface Stores {
     List<Store> refresh();
 
     /**
-     * The store of a tenant.
+     * Whether the application's bean has answered at least once. Until then, no tenant's store is known.
+     *
+     * @return true without a bean
+     */
+    default boolean isListKnown() {
+        return true;
+    }
+
+    /**
+     * The store of a tenant. The application's bean is asked outside the caller's transaction.
      *
      * @param tenant a valid name
      * @return a listed store or the default one

@@ -9,6 +9,9 @@ public interface CallObserver {
     /** A call is about to begin. */
     Ending started(Call call);
 
+    /** An event or a parked copy of a retired tenant has been dropped without a call. */
+    default void dropped(String channel) {}
+
     /** Is told how one call has ended. */
     @FunctionalInterface
     interface Ending {

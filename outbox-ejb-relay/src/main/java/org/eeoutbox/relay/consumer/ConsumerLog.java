@@ -63,6 +63,12 @@ public enum ConsumerLog implements LogMessage {
             338,
             Level.WARNING,
             "The consumer %s has asked to get event %s of channel '%s' again in %s. The later events of its aggregate wait too. Cause: %s"),
+    RETIRED(
+            339,
+            Level.WARNING,
+            "Dropped event %s of channel '%s', since Tenants.isRetired says that its tenant '%s' has left."),
+    TENANT_UNAVAILABLE(340, Level.WARNING, "Events of the tenant '%s' wait, and use no attempts. %s"),
+    TENANT_AVAILABLE(341, Level.INFO, "The tenant '%s' is available again."),
     CONNECTOR_WARNING(345, Level.WARNING, "For the consumers of channel '%s', %s"),
     NO_BATCHES(346, Level.WARNING, "The consumer '%s' gets its events singly despite '%s', since %s."),
     BATCH_FAILED(
@@ -82,10 +88,10 @@ public enum ConsumerLog implements LogMessage {
             351,
             Level.WARNING,
             "Channel '%s' holds back the events of the store '%s' while its database is unavailable or read-only."),
-    STORE_CROWDED(
+    TENANT_CROWDED(
             352,
             Level.WARNING,
-            "Channel '%s' holds back the events of the store '%s' until one of its slow calls returns. Set '%s', or raise '%s'.");
+            "Channel '%s' holds back the events of the tenant '%s' until some slow calls return, so that other tenants keep their threads. Set '%s', or raise '%s'.");
 
     private static final int MAX_TEXT = 500;
 

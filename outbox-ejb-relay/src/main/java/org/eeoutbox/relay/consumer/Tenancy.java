@@ -3,7 +3,9 @@ package org.eeoutbox.relay.consumer;
 import static java.util.Objects.requireNonNull;
 
 import jakarta.enterprise.inject.Instance;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.tenant.Store;
@@ -38,9 +40,12 @@ public final class Tenancy {
         return stores;
     }
 
-    /** Finds a valid name for an event that carries none. */
+    /** Finds a valid name for an event that carries none. A failure may be due to this event, so it makes no tenant unavailable. */
     public String derive(EventMetadata event) {
-        String tenant = ask("Tenants.derive has failed", () -> requireNonNull(tenants.derive(event)))
+        String tenant = ask(
+                        () -> requireNonNull(tenants.derive(event)),
+                        cause -> new TenantException(
+                                "Tenants.derive has failed, so the event's tenant is not known. See the cause.", cause))
                 .orElseThrow(() -> new TenantException(
                         "The event names no tenant, and Tenants.derive has found none. Let its producer set the"
                                 + " CloudEvents attribute '" + TenantNames.ATTRIBUTE
@@ -50,23 +55,26 @@ public final class Tenancy {
         return tenant;
     }
 
-    /** Checks that a tenant can be entered, and finds its store. */
-    public Store admit(String tenant) {
+    /** Whether the application says that a tenant has left. */
+    public boolean isRetired(String tenant) {
         requireValid(tenant, "Fix its producer, and discard the event.");
-        if (!ask("Tenants.exists has failed", () -> tenants.exists(tenant))) {
+        return askCatalogue(tenant, "Tenants.isRetired has failed. See the cause.", () -> tenants.isRetired(tenant));
+    }
+
+    /** Checks that a tenant which is not {@linkplain #isRetired retired} can be entered, and finds its store. */
+    public Store admit(String tenant) {
+        if (!askCatalogue(tenant, "Tenants.exists has failed. See the cause.", () -> tenants.exists(tenant))) {
             throw new TenantException(
                     "The event's tenant " + TenantException.quote(tenant) + " is unknown. Add the tenant, so that"
-                            + " Tenants.exists accepts it, or discard its events.",
+                            + " Tenants.exists accepts it. If it has left, return true from Tenants.isRetired, which"
+                            + " drops its events. Until then, a broker's later events wait for this one, unless the"
+                            + " channel has on-failure=park.",
                     null);
         }
-        try {
-            return requests.within(() -> stores.of(tenant));
-        } catch (RuntimeException e) {
-            throw new TenantException(
-                    "The event's tenant " + TenantException.quote(tenant) + " has no store. List its store in"
-                            + " Tenants.stores, or correct Tenants.storeOf.",
-                    e);
-        }
+        return askCatalogue(
+                tenant,
+                "it has no store. List its store in Tenants.stores, or correct Tenants.storeOf.",
+                () -> stores.of(tenant));
     }
 
     /** The scope of a tenant that was {@linkplain #admit admitted}. */
@@ -80,11 +88,20 @@ public final class Tenancy {
         });
     }
 
-    private <T> T ask(String failure, Supplier<T> question) {
+    private <T> T askCatalogue(String tenant, String failure, Supplier<T> question) {
+        return ask(
+                question,
+                cause -> TenantException.unavailable(
+                        "The tenant " + TenantException.quote(tenant) + " is unavailable: " + failure,
+                        cause,
+                        Duration.ZERO));
+    }
+
+    private <T> T ask(Supplier<T> question, Function<Throwable, TenantException> failure) {
         try {
             return requests.within(question::get);
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
-            throw new TenantException(failure + ", so the event's tenant is not known. See the cause.", e);
+            throw failure.apply(e);
         }
     }
 }

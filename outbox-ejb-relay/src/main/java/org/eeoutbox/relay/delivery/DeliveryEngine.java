@@ -37,6 +37,7 @@ import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Publisher;
@@ -92,16 +93,16 @@ public final class DeliveryEngine {
         ConsumerSettings settings = dispatcher.settings(channel);
         boolean local = dispatcher.isLocal(channel);
         int concurrency = settings.concurrency().orElse(local ? defaults.localConcurrency() : 1);
-        Caller caller = new Caller(dispatcher, channel, observers, () -> stopping);
+        Caller caller = new Caller(dispatcher, channel, routes, observers, () -> stopping);
         ChannelDeliveries events =
                 new ChannelDeliveries(channel, dispatcher, caller, routes, Hold.of(dispatcher, channel, this::parked));
-        StoreGate gate = new StoreGate(settings, System::nanoTime);
+        StoreGate gate = new StoreGate(settings, System::nanoTime, routes::forgetIfRetired);
         Scheduler scheduler = new Scheduler(
                 settings,
                 new CallThreads(concurrency, settings.spareThreads(), threads),
                 System::nanoTime,
                 BatchDelivery.of(dispatcher, events),
-                gate);
+                routes.hasTenants() ? new TenantGate(gate, settings, concurrency, System::nanoTime) : gate);
         schedulers.put(channel, scheduler);
         deliveries.put(channel, events);
         if (local) {

@@ -50,7 +50,7 @@ public final class ManualDelivery {
         for (String channel : dispatcher.channels()) {
             Map<String, Hold> holds = Hold.of(dispatcher, channel, (name, shard) -> {});
             ChannelDeliveries events = new ChannelDeliveries(
-                    channel, dispatcher, Caller.once(dispatcher, channel), routes, parks ? holds : Map.of());
+                    channel, dispatcher, Caller.once(dispatcher, channel, routes), routes, parks ? holds : Map.of());
             deliveries.put(channel, events);
             holds.forEach((consumer, hold) -> parked.put(hold.channel(), new Parked(events, consumer)));
         }

@@ -199,7 +199,7 @@ public abstract class RelayTimer {
                         settings.flatMap(RelaySettings::idlePoll),
                         stopGrace));
         listed = Optional.of(all);
-        watch.include(all);
+        watch.include(all, bean.get()::isListKnown);
         commits.connectListed(all);
         all.start();
     }

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -120,7 +121,8 @@ class Watch implements RelayStatus {
     }
 
     /** Watches the listed stores too. */
-    void include(ListedStores stores) {
+    void include(ListedStores stores, BooleanSupplier listIsKnown) {
+        health.health().storeList(listIsKnown);
         listed = Optional.of(stores);
         health.health().stores(stores::statuses);
     }

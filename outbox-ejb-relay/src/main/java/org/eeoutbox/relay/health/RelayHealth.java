@@ -3,6 +3,7 @@ package org.eeoutbox.relay.health;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.connector.IncomingStatus;
@@ -16,6 +17,7 @@ public final class RelayHealth {
     private static final int MOST_NAMED_STORES = 20;
 
     private volatile Supplier<List<StoreStatus>> stores = List::of;
+    private volatile BooleanSupplier storesAreKnown = () -> true;
     private volatile Vitals vitals;
     private volatile boolean off;
     private volatile String log;
@@ -73,6 +75,15 @@ public final class RelayHealth {
         stores = statuses;
     }
 
+    /**
+     * Makes the node unready until the application has listed its stores, since no tenant can fire before.
+     *
+     * @param known whether it has
+     */
+    public void storeList(BooleanSupplier known) {
+        storesAreKnown = known;
+    }
+
     Verdict live() {
         Verdict verdict = of(Vitals::live, true);
         for (IncomingStatus status : receivers.get()) {
@@ -92,6 +103,9 @@ public final class RelayHealth {
 
     Verdict ready() {
         Verdict ready = withStores(of(Vitals::ready, off), stores.get());
+        if (!storesAreKnown.getAsBoolean()) {
+            ready = new Verdict(false, ready.data()).with("stores", "unknown, since Tenants.stores() fails");
+        }
         return log == null ? ready : ready.with("log", log);
     }
 

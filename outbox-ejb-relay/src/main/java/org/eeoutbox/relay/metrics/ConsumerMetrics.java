@@ -34,6 +34,7 @@ public final class ConsumerMetrics implements CallObserver {
     private record Recorders(LongConsumer callTime, LongConsumer lag) {}
 
     private final Map<Key, Recorders> recorders = new HashMap<>();
+    private final Map<String, LongConsumer> retired = new HashMap<>();
     private final Set<String> lastCallFailed = ConcurrentHashMap.newKeySet();
     private final Supplier<List<SlowCall>> slowCalls;
     private final LongSupplier nanoClock;
@@ -49,6 +50,7 @@ public final class ConsumerMetrics implements CallObserver {
         this.slowCalls = slowCalls;
         this.nanoClock = nanoClock;
         this.clock = clock;
+        consumers.keySet().forEach(channel -> retired.put(channel, meter.recorder(Metric.RETIRED, channel)));
         consumers.forEach((channel, names) -> names.forEach(consumer -> {
             recorders.put(
                     new Key(channel, consumer),
@@ -90,6 +92,11 @@ public final class ConsumerMetrics implements CallObserver {
                 lastCallFailed.add(call.consumer());
             }
         };
+    }
+
+    @Override
+    public void dropped(String channel) {
+        requireNonNull(retired.get(channel)).accept(1);
     }
 
     /** Clocks differ, so the lag is at least zero. */

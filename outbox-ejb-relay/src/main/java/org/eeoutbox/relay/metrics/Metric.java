@@ -101,6 +101,12 @@ public enum Metric {
             "outbox.consumer.retry.age",
             "How long the oldest unacked message has been failing or waiting for a retry on this node",
             "channel"),
+    /** Dropped without a call. */
+    RETIRED(
+            Kind.COUNTER,
+            "outbox.consumer.retired",
+            "Events and parked copies that this node has dropped because their tenant is retired",
+            "channel"),
     /** Calls that are still running. */
     SLOW_CALLS(
             Kind.GAUGE,

@@ -35,6 +35,17 @@ class RelayHealthTest {
         assertThat(health.live().up()).isTrue();
     }
 
+    @Test
+    void aNodeWithoutItsListOfStoresIsLiveButNotReady() {
+        RelayHealth health = new RelayHealth();
+        health.started(null);
+        health.storeList(() -> false);
+
+        assertThat(health.ready().up()).isFalse();
+        assertThat(health.ready().data()).containsEntry("stores", "unknown, since Tenants.stores() fails");
+        assertThat(health.live().up()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "RECEIVING, false, true, true, true",

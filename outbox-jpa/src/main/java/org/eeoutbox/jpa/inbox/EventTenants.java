@@ -67,7 +67,7 @@ public class EventTenants {
     }
 
     private Optional<String> tenantOf(EventMetadata event) {
-        Optional<String> tenant = event.tenant().or(() -> bean().derive(event));
+        Optional<String> tenant = event.tenant().or(() -> stores.ask(bean -> bean.derive(event)));
         tenant.flatMap(TenantNames::whyInvalid).ifPresent(reason -> {
             throw new OutboxMessageException("The tenant of the event " + id(event) + " has an invalid name: " + reason
                     + ". Correct its producer, or Tenants.derive().");

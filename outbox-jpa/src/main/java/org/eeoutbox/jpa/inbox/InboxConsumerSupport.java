@@ -146,4 +146,9 @@ public class InboxConsumerSupport implements ConsumerSupport {
     public boolean isDatabaseAvailable() {
         return stores.isAvailable();
     }
+
+    @Override
+    public boolean canTenantConnect() {
+        return inbox.canConnect();
+    }
 }

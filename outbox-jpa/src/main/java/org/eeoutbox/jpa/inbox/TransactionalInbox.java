@@ -21,6 +21,7 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.jpa.capture.ProviderConnection;
 import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.CurrentStore;
@@ -32,6 +33,8 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 /** The inbox of an application that has a persistence unit with the outbox. */
 @ApplicationScoped
 public class TransactionalInbox implements Inbox {
+
+    private static final int VALIDATION_SECONDS = 5;
 
     @Inject
     private HostModule host;
@@ -120,6 +123,17 @@ public class TransactionalInbox implements Inbox {
             registry.setRollbackOnly();
             return arrival.isDuplicate();
         });
+    }
+
+    /** Whether the persistence unit gives the current tenant a working connection. */
+    boolean canConnect() {
+        try {
+            return ownTransaction.call(() -> ProviderConnection.use(
+                            em, TransactionSql.early(em), connection -> connection.isValid(VALIDATION_SECONDS))
+                    .orElse(true));
+        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
+            return false;
+        }
     }
 
     boolean ignoresOrder(String consumer) {

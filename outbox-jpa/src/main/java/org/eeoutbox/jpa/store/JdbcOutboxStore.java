@@ -55,6 +55,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final Map<ShardId, FairReader> backlogs;
     private final AtomicReference<ClaimReader> reader;
     private final ScheduledEvents scheduled;
+    private final OpenChannels opened;
 
     /**
      * A store that has not touched the database yet.
@@ -78,6 +79,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.backlogs = new ConcurrentHashMap<>();
         this.reader = new AtomicReference<>();
         this.scheduled = new ScheduledEvents();
+        this.opened = new OpenChannels(System::nanoTime);
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
@@ -89,6 +91,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.backlogs = shared.backlogs;
         this.reader = shared.reader;
         this.scheduled = shared.scheduled;
+        this.opened = shared.opened;
     }
 
     @Override
@@ -114,7 +117,32 @@ public final class JdbcOutboxStore implements OutboxStore {
             }
             return null;
         });
+        opened.registered(channels);
         warnOfDeserted(channels);
+    }
+
+    /** Without its shards' rows, a channel has no work that a poll or a claim could find. */
+    private void reopenIfRecreated() {
+        if (!opened.isCheckDue()) {
+            return;
+        }
+        SqlContext context = schema.context();
+        Set<String> missing;
+        try (Connection connection = connections.pool().getConnection()) {
+            missing = opened.missing(context.on(connection));
+        } catch (SQLException e) {
+            throw failed("check the registration of its channels", e);
+        }
+        if (!missing.isEmpty()) {
+            forgetPositions();
+            blocked.clear();
+            open(missing);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-278 The channels {0} were no longer registered in the outbox tables, which seem to have"
+                            + " been recreated. They are registered again.",
+                    missing);
+        }
     }
 
     /** Not a reason not to start, also if they cannot be seen. */
@@ -140,6 +168,7 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     @Override
     public Set<ShardId> pending(Set<String> channels) {
+        reopenIfRecreated();
         SqlContext context = schema.context();
         try (Connection connection = connections.pool().getConnection()) {
             Sql sql = context.on(connection);
@@ -189,6 +218,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         boolean behind = scheduled.isBehind(shard.channel());
         ClaimReader.Lock lock = reader().lock(sql, shard, limits.maxHold()).orElse(null);
         if (lock == null) {
+            opened.doubt();
             return Optional.empty();
         }
         JdbcClaim claim = new JdbcClaim(transaction, shard);
@@ -297,9 +327,14 @@ public final class JdbcOutboxStore implements OutboxStore {
     }
 
     private OutboxStoreException failed(String what, SQLException e) {
+        forgetPositions();
+        opened.doubt();
+        return new OutboxStoreException("The relay could not " + what + SqlErrors.describe(e), e);
+    }
+
+    private void forgetPositions() {
         Optional.ofNullable(reader.get()).ifPresent(ClaimReader::reset);
         backlogs.clear();
-        return new OutboxStoreException("The relay could not " + what + SqlErrors.describe(e), e);
     }
 
     private final class JdbcClaim implements Claim {

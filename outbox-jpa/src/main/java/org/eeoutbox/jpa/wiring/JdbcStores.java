@@ -14,7 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -113,12 +115,25 @@ public final class JdbcStores implements Stores {
     Stream<DataSource> dataSources() {
         return Stream.concat(
                 Stream.of(defaultStore.schema().dataSource()),
-                stores.values().stream().map(store -> store.source().current()));
+                stores.values().stream().flatMap(store -> store.source().current().stream()));
     }
 
     /** Whether the bean has named a store since the start, even one that was not usable. */
     public boolean hasEverListed() {
         return !everListed.isEmpty();
+    }
+
+    @Override
+    public boolean isListKnown() {
+        return everRead || tenants().isEmpty();
+    }
+
+    /** Asks the application's bean outside the caller's transaction, which its catalogue's data source could not join. */
+    public <T> T ask(Function<Tenants, T> question) {
+        Tenants bean = tenants().orElseThrow();
+        AtomicReference<@Nullable T> answer = new AtomicReference<>();
+        host.outsideTransaction().accept(() -> answer.set(question.apply(bean)));
+        return requireNonNull(answer.get(), "The Tenants bean has returned null.");
     }
 
     @Override
@@ -160,9 +175,11 @@ public final class JdbcStores implements Stores {
                 names.add(name);
                 if (host.oneStoreOnly().isPresent()) {
                     found.add("OUTBOX-162 " + oneStoreOnly());
-                } else if (source == null) {
-                    found.add(ignored(quoted(name), "its data source is null", "Its tenants fail until it has one."));
                 } else {
+                    if (source == null) {
+                        found.add("OUTBOX-161 Tenants.stores() lists " + quoted(name) + " without a data source. Its"
+                                + " tenants are unavailable until it has one.");
+                    }
                     next.put(name, storeOf(name, source));
                 }
             }
@@ -170,6 +187,11 @@ public final class JdbcStores implements Stores {
         if (!names.isEmpty()) {
             defaultStore.schema().ignoreOtherSchemas();
         }
+        stores.forEach((name, store) -> {
+            if (!store.equals(next.get(name))) {
+                store.source().stayAtFirstUrl();
+            }
+        });
         stores = next;
         everListed.addAll(names);
         everRead = true;
@@ -185,22 +207,21 @@ public final class JdbcStores implements Stores {
         return "OUTBOX-161 Tenants.stores() lists " + store + ", which is ignored: " + reason + ". " + fix;
     }
 
-    private ListedStore storeOf(String name, DataSource source) {
+    private ListedStore storeOf(String name, @Nullable DataSource source) {
         ListedStore known = stores.get(name);
-        if (known == null || known.source().hasMoved()) {
-            return new ListedStore(name, new ListedSource(source), defaultStore, shared);
+        if (known != null && !known.source().hasMoved()) {
+            known.source().replace(source);
+            return known;
         }
-        known.source().replace(source);
-        return known;
+        return new ListedStore(name, new ListedSource(source), defaultStore, shared);
     }
 
     @Override
     public JdbcStore of(String tenant) {
-        Tenants bean = tenants().orElse(null);
-        if (bean == null) {
+        if (tenants().isEmpty()) {
             return defaultStore;
         }
-        Optional<String> named = bean.storeOf(tenant);
+        Optional<String> named = ask(bean -> bean.storeOf(tenant));
         String name = named.orElse(tenant);
         if (name.equals(Tenants.DEFAULT_STORE)) {
             return defaultStore;
@@ -239,7 +260,8 @@ public final class JdbcStores implements Stores {
     private OutboxConfigurationException notListed(String tenant, String name) {
         if (!everRead) {
             return new OutboxConfigurationException("The store of the tenant '" + tenant + "' is unknown, because"
-                    + " Tenants.stores() has failed at every call so far. See OUTBOX-160 in the log.");
+                    + " Tenants.stores() has failed at every call so far. See OUTBOX-160 in the log. If one data"
+                    + " source is missing, list its name with null, so that the other tenants can work.");
         }
         if (host.oneStoreOnly().isPresent() && everListed.contains(name)) {
             return new OutboxConfigurationException("The tenant '" + tenant + "' has no store. " + oneStoreOnly());

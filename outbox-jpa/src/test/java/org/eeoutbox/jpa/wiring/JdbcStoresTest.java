@@ -124,9 +124,9 @@ class JdbcStoresTest {
 
         stores.start();
 
-        assertThat(stores.refresh()).extracting(Store::name).containsExactly("acme");
+        assertThat(stores.refresh()).extracting(Store::name).containsExactly("acme", "globex");
         assertThat(log).hasSize(4).allMatch(line -> line.startsWith("OUTBOX-161"));
-        assertThatThrownBy(() -> stores.of("globex")).isInstanceOf(OutboxConfigurationException.class);
+        assertThatThrownBy(() -> bean.scopeOf("globex")).hasStackTraceContaining("has no data source for this store");
     }
 
     @Test

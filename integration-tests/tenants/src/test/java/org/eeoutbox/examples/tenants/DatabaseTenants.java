@@ -2,10 +2,10 @@ package org.eeoutbox.examples.tenants;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.spi.Tenants;
@@ -17,7 +17,15 @@ public class DatabaseTenants implements Tenants {
 
     @Override
     public Map<String, DataSource> stores() {
-        return names().stream().collect(Collectors.toMap(name -> name, TenantDatabases::of));
+        Map<String, DataSource> stores = new HashMap<>();
+        for (String name : names()) {
+            try {
+                stores.put(name, TenantDatabases.of(name));
+            } catch (IllegalStateException missing) {
+                stores.put(name, null); // Only this tenant is unavailable.
+            }
+        }
+        return stores;
     }
 
     @Override

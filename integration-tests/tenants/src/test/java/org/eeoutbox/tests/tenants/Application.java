@@ -3,6 +3,8 @@ package org.eeoutbox.tests.tenants;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.eeoutbox.lab.War;
+import org.assertj.core.api.ThrowingConsumer;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -43,11 +45,17 @@ final class Application {
     private long lastOrder = 1000;
 
     Application(String name, Server server, Setup setup) throws IOException {
+        this(name, server, setup, war -> {});
+    }
+
+    /** The addition runs once the databases exist, and before the deployment. */
+    Application(String name, Server server, Setup setup, ThrowingConsumer<War> addition) throws IOException {
         this.name = name;
         this.server = server;
         databases = new Databases(server.postgres, setup.style());
         databases.recreate();
         war = setup.assemble(name, server);
+        addition.accept(new War(war));
         logStart = Files.exists(server.log()) ? (int) Files.size(server.log()) : 0;
         server.deploy(war);
     }

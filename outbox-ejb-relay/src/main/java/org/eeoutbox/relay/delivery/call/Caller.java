@@ -17,6 +17,7 @@ import org.eeoutbox.relay.consumer.Invocation;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
@@ -33,8 +34,13 @@ public final class Caller {
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     /** The observers are a live list, and what they throw is dropped. */
-    public Caller(Dispatcher dispatcher, String channel, List<CallObserver> observers, BooleanSupplier stopping) {
-        this(dispatcher, channel, observers, new Judge(dispatcher, channel, stopping, /* repeats= */ true));
+    public Caller(
+            Dispatcher dispatcher,
+            String channel,
+            Routes routes,
+            List<CallObserver> observers,
+            BooleanSupplier stopping) {
+        this(dispatcher, channel, observers, new Judge(dispatcher, channel, routes, stopping, /* repeats= */ true));
     }
 
     private Caller(Dispatcher dispatcher, String channel, List<CallObserver> observers, Judge judge) {
@@ -45,9 +51,12 @@ public final class Caller {
     }
 
     /** For the test kit, which has neither batches nor outages, and makes exactly one call for each attempt. */
-    public static Caller once(Dispatcher dispatcher, String channel) {
+    public static Caller once(Dispatcher dispatcher, String channel, Routes routes) {
         return new Caller(
-                dispatcher, channel, List.of(), new Judge(dispatcher, channel, () -> false, /* repeats= */ false));
+                dispatcher,
+                channel,
+                List.of(),
+                new Judge(dispatcher, channel, routes, () -> false, /* repeats= */ false));
     }
 
     /** Calls each of the consumer's methods that takes the event. If none does, its order check is moved past the event. */
@@ -61,7 +70,7 @@ public final class Caller {
                 dispatcher.skip(channel, consumer, selection.event().metadata(), route.scope());
             }
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
-            return judge.afterCall(consumer, failedBeforeCall(consumer, route.event(), e), route.store());
+            return judge.afterCall(consumer, failedBeforeCall(consumer, route.event(), e), route);
         }
         Failure first = null;
         for (Invocation method : methods) {
@@ -87,17 +96,24 @@ public final class Caller {
                 first = first == null ? failure : first;
             }
         }
-        return first == null ? Verdict.DONE : judge.afterCall(consumer, first, route.store());
+        return first == null ? Verdict.DONE : judge.afterCall(consumer, first, route);
     }
 
     /** The verdict on a call that has timed out and has not returned. */
     Verdict timedOut(Call call, Throwable cause, Route route) {
-        return judge.afterCall(call.consumer(), failed(call, cause), route.store());
+        return judge.afterCall(call.consumer(), failed(call, cause), route);
     }
 
     /** The verdict on a failure of the outbox's own work around a call, such as parking. */
     Failure classify(String consumer, Throwable cause) {
         return judge.classify(consumer, consumer.equals(Delivery.NO_CONSUMER) ? channel : consumer, cause);
+    }
+
+    /** Logs and counts an event of a retired tenant, which gets no call. */
+    void drop(Route route) {
+        String tenant = String.valueOf(route.owned().tenant());
+        ConsumerLog.RETIRED.limited(limiter, tenant, null, Call.idOf(route.event()), channel, tenant);
+        observers.forEach(observer -> quietly(() -> observer.dropped(channel)));
     }
 
     /** Whether a batch has lost a deadlock. */
@@ -150,8 +166,16 @@ public final class Caller {
 
     private void logNoTenant(String consumer, Envelope event, Throwable problem) {
         countFailure(consumer);
+        boolean unavailable =
+                problem instanceof TenantException known && known.retryAfter().isPresent();
         ConsumerLog.NO_TENANT.limited(
-                limiter, channel, problem.getCause(), consumer, Call.idOf(event), channel, problem.getMessage());
+                limiter,
+                channel + unavailable,
+                problem.getCause(),
+                consumer,
+                Call.idOf(event),
+                channel,
+                problem.getMessage());
     }
 
     /** For a failure that the inbox has not seen, since the call did not reach it. */

@@ -14,6 +14,7 @@ import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
@@ -33,6 +34,7 @@ final class CopyDelivery implements Delivery, Affinity {
     private final String consumer;
     private final Optional<Failure> recorded;
     private volatile @Nullable String tenant;
+    private volatile boolean delivered;
 
     /** A recorded failure takes the place of the copy's first call. */
     CopyDelivery(ChannelDeliveries channel, LocalRow copy, String consumer, Optional<Failure> recorded) {
@@ -59,7 +61,8 @@ final class CopyDelivery implements Delivery, Affinity {
             // For example, an operator has repaired its headers wrongly.
             action = turns.afterOwnFailure(consumer, e);
         }
-        return action.is(Action.Type.ACK) ? Map.of() : Map.of(consumer, action);
+        delivered = action.is(Action.Type.ACK);
+        return delivered ? Map.of() : Map.of(consumer, action);
     }
 
     private Action deliver(Watch watch) {
@@ -72,6 +75,10 @@ final class CopyDelivery implements Delivery, Affinity {
         Route route =
                 routes.admit(routes.identify(local ? ChannelDeliveries.relayed(event) : event), local ? store : null);
         tenant = route.owned().tenant();
+        if (route.state() == TenantState.RETIRED) {
+            channel.caller().drop(route);
+            return turns.after(consumer, Verdict.DONE);
+        }
         if (storeWasUnknown && store() != null) {
             return turns.after(consumer, Verdict.NotCalled.STORE_FOUND);
         }
@@ -110,5 +117,10 @@ final class CopyDelivery implements Delivery, Affinity {
     @Override
     public boolean metOutage() {
         return turns.metOutage();
+    }
+
+    @Override
+    public boolean isDelivered() {
+        return delivered;
     }
 }

@@ -19,6 +19,7 @@ import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
@@ -70,6 +71,11 @@ final class EventDelivery implements Delivery, Affinity {
         } catch (RuntimeException | LinkageError e) {
             channel.reportFailure();
             return Map.of(NO_CONSUMER, turns.afterOwnFailure(NO_CONSUMER, e));
+        }
+        if (route.state() == TenantState.RETIRED) {
+            channel.caller().drop(route);
+            remaining.clear();
+            return Map.of();
         }
         if (storeWasUnknown && store() != null) {
             return Map.of(NO_CONSUMER, turns.after(NO_CONSUMER, Verdict.NotCalled.STORE_FOUND));
@@ -205,5 +211,10 @@ final class EventDelivery implements Delivery, Affinity {
     @Override
     public boolean metOutage() {
         return turns.metOutage();
+    }
+
+    @Override
+    public boolean isDelivered() {
+        return remaining.isEmpty();
     }
 }

@@ -1,6 +1,9 @@
 package org.eeoutbox.relay.delivery.call;
 
+import jakarta.persistence.PersistenceException;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
@@ -11,7 +14,8 @@ import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.consumer.TenantException;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
@@ -22,12 +26,14 @@ final class Judge {
 
     private final Dispatcher dispatcher;
     private final String channel;
+    private final Routes routes;
     private final BooleanSupplier stopping;
     private final boolean repeats;
     private final boolean besideBatches;
 
     /** Without {@code repeats}, no verdict asks for the call to be repeated at once. */
-    Judge(Dispatcher dispatcher, String channel, BooleanSupplier stopping, boolean repeats) {
+    Judge(Dispatcher dispatcher, String channel, Routes routes, BooleanSupplier stopping, boolean repeats) {
+        this.routes = routes;
         this.dispatcher = dispatcher;
         this.channel = channel;
         this.stopping = stopping;
@@ -38,11 +44,19 @@ final class Judge {
 
     /** Goes by the exception alone. That is enough for the outbox's own work around a call, which hides no cause. */
     Failure classify(String consumer, String where, Throwable cause) {
+        if (RedactedException.original(cause) instanceof TenantException problem
+                && problem.retryAfter().isPresent()) {
+            return new Failure(
+                    Kind.TENANT_UNAVAILABLE, where, cause, problem.retryAfter().get());
+        }
         if (causes(cause).anyMatch(this::isOutage)) {
             return new Failure(Kind.OUTAGE, where, cause);
         }
         if (causes(cause).anyMatch(TenantException.class::isInstance)) {
-            return new Failure(Kind.NO_TENANT, where, cause);
+            // Tenants.derive and Tenants.runAs may read the catalogue too.
+            return hasLostConnection(cause)
+                    ? unavailable(where, "The Tenants bean has lost its database.", cause)
+                    : new Failure(Kind.NO_TENANT, where, cause);
         }
         RetryPolicy.Rule rule =
                 dispatcher.retries(channel).of(consumer).ruleFor(cause).orElse(null);
@@ -55,20 +69,55 @@ final class Judge {
     }
 
     /** Completes the verdict on a call. A consumer may have hidden the cause of its failure, so its store is probed. May block. */
-    Verdict afterCall(String consumer, Failure failure, Tables store) {
+    Verdict afterCall(String consumer, Failure failure, Route route) {
         Throwable cause = failure.cause();
         boolean outage = failure.kind() == Kind.OUTAGE;
         if (!outage && stopping.getAsBoolean()) {
             return outage(failure, "the application was stopping");
         }
-        if (!outage && !store.isUsable()) {
+        if (!outage && !route.store().isUsable()) {
             return outage(failure, "the database was unavailable or read-only");
+        }
+        Optional<Failure> ofTenant =
+                routes.hasTenants() && route.admitted() ? ofTenant(failure, route) : Optional.empty();
+        if (ofTenant.isPresent()) {
+            return ofTenant.get();
         }
         // A batch locks the rows of many events in any order. Without the inbox, the call may have committed something.
         if (repeats && besideBatches && dispatcher.isIdempotent(channel, consumer) && isConflict(cause)) {
             return new Verdict.Conflict(failure);
         }
         return repeats && !outage && hasLostConnection(cause) ? new Verdict.LostConnection(failure) : failure;
+    }
+
+    /**
+     * A tenant may have a login, a pool, privileges and an inbox of its own. If those fail while its store works, the other tenants
+     * of that store must not wait.
+     */
+    private Optional<Failure> ofTenant(Failure failure, Route route) {
+        Throwable cause = failure.cause();
+        boolean outage = failure.kind() == Kind.OUTAGE;
+        boolean suspect = outage
+                ? causes(cause).noneMatch(this::affectsAllTenants)
+                        && route.store().isUsable()
+                : causes(cause).anyMatch(each -> each instanceof SQLException || each instanceof PersistenceException);
+        if (!suspect || isConflict(cause)) {
+            return Optional.empty();
+        }
+        return routes.probe(route, cause)
+                .map(reason -> unavailable(failure.where(), reason))
+                .or(() -> outage
+                        ? Optional.of(unavailable(failure.where(), "The outbox's tables fail for this tenant.", cause))
+                        : Optional.empty());
+    }
+
+    private static Failure unavailable(String where, String message, Throwable cause) {
+        return unavailable(where, TenantException.unavailable(message, cause, Duration.ZERO));
+    }
+
+    private static Failure unavailable(String where, TenantException reason) {
+        return new Failure(
+                Kind.TENANT_UNAVAILABLE, where, reason, reason.retryAfter().orElseThrow());
     }
 
     boolean isConflict(Throwable failure) {
@@ -82,11 +131,13 @@ final class Judge {
                 new OutboxStoreException("A consumer failed while " + when + ".", failure.cause()));
     }
 
-    /** A full disk is listed because its database still answers the probe. */
     private boolean isOutage(Throwable cause) {
-        return cause instanceof OutboxStoreException
-                || cause instanceof RegistryUnavailableException
-                || is(DatabaseError.DISK_FULL, cause);
+        return cause instanceof OutboxStoreException || affectsAllTenants(cause);
+    }
+
+    /** A full disk is listed because its database still answers the probe. */
+    private boolean affectsAllTenants(Throwable cause) {
+        return cause instanceof RegistryUnavailableException || is(DatabaseError.DISK_FULL, cause);
     }
 
     /** Not if the consumer has answered that with a wait of its own. */

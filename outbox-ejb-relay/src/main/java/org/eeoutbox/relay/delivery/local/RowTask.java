@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.delivery.batch.Joinable;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.route.Affinity;
@@ -14,7 +15,9 @@ import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
 import org.eeoutbox.relay.delivery.schedule.Job;
 import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.engine.ConsumerNack;
 import org.eeoutbox.spi.broker.SendAbortedException;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out the actions for one row, and completes the relay's send with an ack or a nack. */
 final class RowTask implements Joinable, StoreGate.Task {
@@ -23,6 +26,7 @@ final class RowTask implements Joinable, StoreGate.Task {
     private final Delivery delivery;
     private final DeliveredAhead ahead;
     private final CompletableFuture<Void> result;
+    private volatile @Nullable TenantException refusal;
 
     RowTask(LocalClaim.Link link, DeliveredAhead ahead, CompletableFuture<Void> result) {
         this.ahead = ahead;
@@ -34,6 +38,11 @@ final class RowTask implements Joinable, StoreGate.Task {
     @Override
     public Job.Next run(Watch watch) {
         link.recordSuccessors(ahead);
+        TenantException reason = refusal;
+        if (reason != null) {
+            return fail(
+                    new ConsumerNack(link.row.event().channel(), reason, ConsumerNack.Kind.WAIT, reason.retryAfter()));
+        }
         Collection<Action> actions = delivery.run(watch, Set.of()).values();
         if (actions.isEmpty()) {
             return Job.Next.finish(() -> result.complete(null));
@@ -66,8 +75,14 @@ final class RowTask implements Joinable, StoreGate.Task {
     }
 
     @Override
+    public boolean setAside(TenantException reason) {
+        refusal = reason;
+        return true;
+    }
+
+    @Override
     public int batchable(int most) {
-        return link.batchable(most);
+        return refusal == null ? link.batchable(most) : 0;
     }
 
     @Override

@@ -27,4 +27,9 @@ public interface Affinity {
     default boolean metOutage() {
         return false;
     }
+
+    /** Whether all its consumers are done with it, which shows that its tenant's calls return. */
+    default boolean isDelivered() {
+        return false;
+    }
 }

@@ -10,16 +10,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tenant as which one event is delivered, and where it is parked.
  *
- * @param admitted whether its tenant exists; if not, the scope refuses all work
+ * @param state that of its tenant; unless it is active, the scope refuses all work
  * @param store that of its tenant, on which its calls depend
  * @param parksIn where it is parked if it fails
  * @param fallback where its predecessors were parked while their tenant was missing or unknown
  */
 public record Route(
-        Routes.Owned owned, TenantScope scope, boolean admitted, Tables store, Tables parksIn, Tables fallback) {
+        Routes.Owned owned, TenantScope scope, TenantState state, Tables store, Tables parksIn, Tables fallback) {
 
     /** The parked copies of one aggregate in one store. */
     public record Queue(Tables store, Aggregate aggregate) {}
+
+    /** Whether work can run as its tenant. */
+    public boolean admitted() {
+        return state == TenantState.ACTIVE;
+    }
 
     /** The event, with its tenant as an attribute even if that was derived. */
     public Envelope event() {
@@ -33,8 +38,8 @@ public record Route(
      */
     public Route with(Routes.Owned other, @Nullable Tables local) {
         return local == null
-                ? new Route(other, scope, admitted, store, parksIn, fallback)
-                : new Route(other, scope, admitted, store, local, local);
+                ? new Route(other, scope, state, store, parksIn, fallback)
+                : new Route(other, scope, state, store, local, local);
     }
 
     /** Where a failure puts the event. */

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery.route;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the tenant and the store of each delivered event. Thread-safe.
  *
- * <p>The event's own tenant wins over a derived one. If its tenant is missing or unknown, it still gets a route, whose
+ * <p>The event's own tenant wins over a derived one. If its tenant is not active, it still gets a route, whose
  * scope fails all work that needs a tenant. A local event is parked beside its row. A broker's message is parked in its tenant's store, or
  * without one in the default store.
  */
@@ -41,21 +42,25 @@ public final class Routes {
             boolean derived,
             @Nullable TenantException problem) {}
 
+    private static final Duration PROBE_PAUSE = Duration.ofSeconds(1);
+
     private final ConsumerSupport support;
     private final @Nullable Tenancy tenancy;
     private final Tables byDefault;
     private final boolean oneStore;
+    private final TenantOutages outages;
 
     /** By tenant, as of its last delivery. Empty while there is only the default store. */
     private final Map<String, Tables> lastSeen = new ConcurrentHashMap<>();
 
     private volatile boolean severalStores;
 
-    /** With {@code oneStore}, the default store stands for all that are listed. */
+    /** With {@code oneStore}, as in the test kit, the default store stands for all, and each delivery probes an unavailable tenant. */
     public Routes(Dispatcher dispatcher, Supplier<Parking> parking, boolean oneStore) {
         this.support = dispatcher.support();
         this.tenancy = dispatcher.tenancy().orElse(null);
         this.oneStore = oneStore;
+        this.outages = new TenantOutages(oneStore ? Duration.ZERO : PROBE_PAUSE, System::nanoTime);
         this.byDefault = new Tables(
                 Tenants.DEFAULT_STORE,
                 parking,
@@ -131,25 +136,87 @@ public final class Routes {
     public Route admit(Owned owned, @Nullable Tables local) {
         Tables fallback = local == null ? byDefault : local;
         if (tenancy == null) {
-            return new Route(owned, TenantScope.NONE, true, fallback, fallback, fallback);
+            return new Route(owned, TenantScope.NONE, TenantState.ACTIVE, fallback, fallback, fallback);
         }
         String tenant = owned.tenant();
         if (tenant == null) {
             return refused(owned, requireNonNull(owned.problem()), fallback);
         }
+        Tables store;
         try {
-            Tables store = tablesOf(tenancy.admit(tenant));
-            if (severalStores) {
-                lastSeen.put(tenant, store);
+            if (tenancy.isRetired(tenant)) {
+                forget(tenant);
+                TenantScope none = TenantScope.refusing(new TenantException("The event's tenant is retired.", null));
+                return new Route(owned, none, TenantState.RETIRED, fallback, fallback, fallback);
             }
-            return new Route(owned, tenancy.scope(tenant), true, store, local == null ? store : local, fallback);
+            store = tablesOf(tenancy.admit(tenant));
         } catch (TenantException e) {
+            if (e.retryAfter().isEmpty()) {
+                forget(tenant);
+                return refused(owned, e, fallback);
+            }
             lastSeen.remove(tenant);
-            return refused(owned, e, fallback);
+            return refused(owned, outages.failed(tenant, e, /* needsProbe= */ false), fallback);
+        }
+        if (severalStores) {
+            lastSeen.put(tenant, store);
+        }
+        Tables parksIn = local == null ? store : local;
+        TenantScope scope = tenancy.scope(tenant);
+        try {
+            outages.requireOver(tenant, () -> canConnect(scope));
+            return new Route(owned, scope, TenantState.ACTIVE, store, parksIn, fallback);
+        } catch (TenantException e) {
+            return new Route(owned, TenantScope.refusing(e), TenantState.UNAVAILABLE, store, parksIn, fallback);
         }
     }
 
     private static Route refused(Owned owned, TenantException problem, Tables store) {
-        return new Route(owned, TenantScope.refusing(problem), false, store, store, store);
+        TenantState state = problem.retryAfter().isPresent() ? TenantState.UNAVAILABLE : TenantState.UNKNOWN;
+        return new Route(owned, TenantScope.refusing(problem), state, store, store, store);
+    }
+
+    private void forget(String tenant) {
+        lastSeen.remove(tenant);
+        outages.forget(tenant);
+    }
+
+    /** Forgets the store of a tenant that is retired, so that its events no longer wait for it. May block. */
+    public boolean forgetIfRetired(String tenant) {
+        try {
+            boolean retired = tenancy != null && tenancy.isRetired(tenant);
+            if (retired) {
+                forget(tenant);
+            }
+            return retired;
+        } catch (TenantException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Probes the tenant of a call that has failed in the database, although its store works. May block.
+     *
+     * @return the reason, if the tenant cannot connect and so is unavailable from now on
+     */
+    public Optional<TenantException> probe(Route route, Throwable failure) {
+        String tenant = route.owned().tenant();
+        if (tenancy == null || tenant == null || !route.admitted() || canConnect(route.scope())) {
+            return Optional.empty();
+        }
+        TenantException reason = new TenantException(
+                "The tenant " + TenantException.quote(tenant) + " is unavailable: the persistence unit gets no"
+                        + " connection for it. Check its database user and its data source.",
+                failure);
+        return Optional.of(outages.failed(tenant, reason, /* needsProbe= */ true));
+    }
+
+    /** A tenant that cannot be entered fails for that reason. */
+    private boolean canConnect(TenantScope tenant) {
+        try {
+            return tenant.call(support::canTenantConnect);
+        } catch (TenantException e) {
+            return true;
+        }
     }
 }

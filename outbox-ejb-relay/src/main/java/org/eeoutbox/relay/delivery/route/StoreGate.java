@@ -1,13 +1,15 @@
 package org.eeoutbox.relay.delivery.route;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.delivery.schedule.Gate;
 import org.eeoutbox.relay.delivery.schedule.Job;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
@@ -18,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps one store's outage from taking a channel's threads from the other stores. Thread-safe.
  *
  * <p>When a call is slow or has met an outage, its store is in doubt, and the store's jobs may not start. One probe at a time, on a
- * spare thread, finds out when they can go on. They also wait while the store has as many slow calls as there are spare threads,
- * so its calls can never occupy all threads.
+ * spare thread, finds out when they can go on.
  */
 public final class StoreGate implements Gate {
 
@@ -28,6 +29,11 @@ public final class StoreGate implements Gate {
     /** The task of a job whose calls depend on a store. */
     public interface Task extends Job.Task {
         Affinity affinity();
+
+        /** Makes the next run set the event aside without a call, if its source can keep it outside the scheduler. */
+        default boolean setAside(TenantException reason) {
+            return false;
+        }
 
         /** A batch has the events of one tenant. */
         @Override
@@ -38,24 +44,24 @@ public final class StoreGate implements Gate {
 
     private final ConsumerSettings settings;
     private final LogLimiter limiter;
+    private final Predicate<String> forgetIfRetired;
 
     /** The names of the stores that are in doubt. */
     private final Set<String> doubted = ConcurrentHashMap.newKeySet();
 
-    /** Those of them that have had a job refused, and so have a probe. */
-    private final Set<String> probed = ConcurrentHashMap.newKeySet();
+    /** Those of them that have had a job refused, and so have a probe, each with the tenants of those jobs. */
+    private final Map<String, Set<String>> probed = new ConcurrentHashMap<>();
 
-    /** One entry for each slow run. */
-    private final List<Task> slow = new ArrayList<>();
-
-    public StoreGate(ConsumerSettings settings, LongSupplier nanoClock) {
+    /** {@code forgetIfRetired} tells whether a tenant has left, so that its events no longer depend on a store. */
+    public StoreGate(ConsumerSettings settings, LongSupplier nanoClock, Predicate<String> forgetIfRetired) {
         this.settings = settings;
         this.limiter = new LogLimiter(nanoClock);
+        this.forgetIfRetired = forgetIfRetired;
     }
 
     /** Whether jobs wait for a store, so that its relay should submit no more. Does not block. */
     public boolean holdsJobsOf(String store) {
-        return probed.contains(store);
+        return probed.containsKey(store);
     }
 
     @Override
@@ -64,30 +70,25 @@ public final class StoreGate implements Gate {
         if (store == null || !doubted.contains(store.name())) {
             return true;
         }
-        if (probed.add(store.name())) {
-            Probe probe = new Probe(store, source);
+        Set<String> tenants = probed.computeIfAbsent(store.name(), name -> {
+            Set<String> waiting = ConcurrentHashMap.newKeySet();
+            Probe probe = new Probe(store, waiting, source);
             source.submit(probe, probe);
-        }
+            return waiting;
+        });
+        Optional.ofNullable(((Task) task).affinity().tenant()).ifPresent(tenants::add);
         return false;
     }
 
     @Override
     public synchronized void becameSlow(Job.Task task) {
-        if (task instanceof Task ofStore) {
-            slow.add(ofStore);
-            doubt(task);
-        }
+        doubt(task);
     }
 
     @Override
     public synchronized void ended(Job.Task task, boolean wasSlow) {
-        if (task instanceof Task ofStore) {
-            if (wasSlow) {
-                slow.remove(ofStore);
-            }
-            if (ofStore.affinity().metOutage()) {
-                doubt(task);
-            }
+        if (task instanceof Task ofStore && ofStore.affinity().metOutage()) {
+            doubt(task);
         }
     }
 
@@ -98,22 +99,9 @@ public final class StoreGate implements Gate {
         }
     }
 
-    private synchronized boolean isCrowded(Tables store) {
-        long calls = slow.stream()
-                .map(StoreGate::storeOf)
-                .filter(other -> other != null && other.is(store))
-                .count();
-        return calls >= Math.max(1, settings.spareThreads());
-    }
-
-    /** Returns false if the store has become crowded during its probe. */
-    private synchronized boolean trust(Tables store) {
-        if (isCrowded(store)) {
-            return false;
-        }
+    private synchronized void trust(Tables store) {
         doubted.remove(store.name());
         probed.remove(store.name());
-        return true;
     }
 
     private static @Nullable Tables storeOf(Job.Task task) {
@@ -123,33 +111,29 @@ public final class StoreGate implements Gate {
     /** Runs until the jobs of one store can go on. */
     private final class Probe implements Job.Task {
         private final Tables store;
+        private final Set<String> tenants;
         private final Scheduler.Source source;
 
-        Probe(Tables store, Scheduler.Source source) {
+        Probe(Tables store, Set<String> tenants, Scheduler.Source source) {
             this.store = store;
+            this.tenants = tenants;
             this.source = source;
         }
 
         @Override
         public boolean needsSpareThread() {
-            return !isCrowded(store);
+            return true;
         }
 
         @Override
         public Job.Next run(Watch watch) {
-            if (isCrowded(store)) {
-                ConsumerLog.STORE_CROWDED.limited(
-                        limiter,
-                        store.name(),
-                        null,
-                        settings.channel(),
-                        store.name(),
-                        settings.key("timeout"),
-                        settings.key("spare-threads"));
-            } else if (!isBackOrGone()) {
-                ConsumerLog.STORE_HELD.limited(limiter, store.name(), null, settings.channel(), store.name());
-            } else if (trust(store)) {
-                return Job.Next.finish(source::askGateAgain);
+            if (isBackOrGone()) {
+                trust(store);
+                return Job.Next.finish(() -> source.askGateAgain(task -> true));
+            }
+            ConsumerLog.STORE_HELD.limited(limiter, store.name(), null, settings.channel(), store.name());
+            if (tenants.removeIf(forgetIfRetired)) {
+                source.askGateAgain(task -> true);
             }
             return Job.Next.retryAfter(PROBE_PAUSE_NANOS);
         }

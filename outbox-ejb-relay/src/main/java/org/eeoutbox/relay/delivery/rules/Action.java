@@ -23,7 +23,7 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
         REPEAT,
         /** Try again in a moment. Nothing has failed, so nothing is logged or stored. */
         POSTPONE,
-        /** Call again after the time that the consumer has asked for. */
+        /** Call again after the failure's own delay, such as the one that the consumer has asked for. */
         WAIT,
         /** Call again when the store or the tenant is back. */
         SUSPEND,

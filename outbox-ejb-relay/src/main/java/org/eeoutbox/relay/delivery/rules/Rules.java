@@ -72,6 +72,9 @@ record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSuppl
         }
         return switch (failure.kind()) {
             case OUTAGE -> suspend(failure, tally);
+            // A suspended row would pause its channel, and so the other tenants.
+            case TENANT_UNAVAILABLE ->
+                source == Source.BROKER ? suspend(failure, tally) : free(WAIT, failure.delay(), failure, tally);
             case WAIT -> free(WAIT, failure.delay(), failure, tally);
             // Quarantine keeps a row. A message could be skipped or nacked, and so be lost for its tenant.
             case NO_TENANT -> source == Source.BROKER ? suspend(failure, tally) : useAttempt(failure, tally);

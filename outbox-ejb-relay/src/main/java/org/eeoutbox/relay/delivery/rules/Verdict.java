@@ -36,7 +36,7 @@ public sealed interface Verdict {
      * The call has failed.
      *
      * @param where the method that has failed, or else the consumer or the channel
-     * @param delay the wait that the consumer has asked for; zero for the other kinds
+     * @param delay the wait that the consumer has asked for, or that for an unavailable tenant; zero for the other kinds
      */
     record Failure(Kind kind, String where, Throwable cause, Duration delay) implements Verdict {
 
@@ -49,6 +49,8 @@ public sealed interface Verdict {
     enum Kind {
         /** Our database or the schema registry is unavailable, a disk is full, or the application is stopping. */
         OUTAGE,
+        /** The event's store works, but its tenant's login or the application's catalogue of tenants does not. */
+        TENANT_UNAVAILABLE,
         /** The consumer says that no retry can succeed. */
         PERMANENT,
         /** Any other exception, a nack or a timeout. */

@@ -64,9 +64,9 @@ public final class Scheduler {
             });
         }
 
-        /** Has the gate asked again about all jobs that it has refused, also those of other sources. */
-        public void askGateAgain() {
-            locked(() -> lanes.releaseHeld(job -> true));
+        /** Has the gate asked again about some jobs that it has refused, also those of other sources. */
+        public void askGateAgain(Predicate<Job.Task> which) {
+            locked(() -> lanes.releaseHeld(job -> which.test(job.task)));
         }
 
         /** Whether a lane has jobs. */

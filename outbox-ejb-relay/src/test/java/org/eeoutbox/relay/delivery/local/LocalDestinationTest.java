@@ -82,7 +82,7 @@ class LocalDestinationTest {
         return new LocalDestination(
                 "orders",
                 scheduler,
-                new StoreGate(settings, System::nanoTime),
+                new StoreGate(settings, System::nanoTime, tenant -> false),
                 new LocalDestination.Consumers(delivery, each -> Optional.of("unknown"), false),
                 new Tables("default", () -> parking, () -> true, () -> true));
     }

@@ -41,9 +41,13 @@ class StoreGateTest {
     private final Tables globex = new Tables("globex", () -> null, () -> true, () -> true);
     private final ConsumerSettings settings = new ConsumerSettings(
             "orders", UnknownTypes.AUTO, OnFailure.RETRY, OptionalInt.of(1), SLOW, 2, Optional.empty());
-    private final StoreGate gate = new StoreGate(settings, clock::get);
-    private final Scheduler scheduler =
-            new Scheduler(settings, new CallThreads(1, 2, Thread::new), clock::get, Batcher.NONE, gate);
+    private final StoreGate gate = new StoreGate(settings, clock::get, tenant -> false);
+    private final Scheduler scheduler = new Scheduler(
+            settings,
+            new CallThreads(1, 2, Thread::new),
+            clock::get,
+            Batcher.NONE,
+            new TenantGate(gate, settings, 1, clock::get));
     private final Scheduler.Source source = scheduler.newSource();
 
     private final class Work implements StoreGate.Task, Affinity {
@@ -69,6 +73,11 @@ class StoreGateTest {
         @Override
         public Affinity affinity() {
             return this;
+        }
+
+        @Override
+        public String tenant() {
+            return store == null ? null : store.name();
         }
 
         @Override

@@ -31,6 +31,8 @@ class RulesTest {
             case "LOST_CONNECTION" -> new Verdict.LostConnection(failure(Kind.FAILED));
             case "LOST_AND_WAIT" -> new Verdict.LostConnection(failure(Kind.WAIT));
             case "OUTAGE", "PERMANENT", "FAILED", "NO_TENANT", "WAIT" -> failure(Kind.valueOf(name));
+            case "UNAVAILABLE" ->
+                new Failure(Kind.TENANT_UNAVAILABLE, "billing", new IOException(), Duration.ofSeconds(7));
             default -> NotCalled.valueOf(name);
         };
     }
@@ -69,6 +71,10 @@ class RulesTest {
             OUTAGE           | *                 | *               | 0      | SUSPEND        | PT1S     | 0
             OUTAGE           | *                 | *               | 3      | SUSPEND        | PT8S     | 0
             OUTAGE           | *                 | *               | 50     | SUSPEND        | PT30S    | 0
+            UNAVAILABLE      | BROKER            | RETRY+SKIP+NACK | 50     | SUSPEND        | PT30S    | 0
+            UNAVAILABLE      | LOCAL             | RETRY+SKIP+NACK | 50     | WAIT           | PT7S     | 0
+            UNAVAILABLE      | PARKED_COPY       | *               | 50     | WAIT           | PT7S     | 0
+            UNAVAILABLE      | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
             WAIT             | *                 | RETRY+SKIP+NACK | 50     | WAIT           | PT90S    | 0
             WAIT             | PARKED_COPY       | PARK            | 50     | WAIT           | PT90S    | 0
             WAIT             | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
