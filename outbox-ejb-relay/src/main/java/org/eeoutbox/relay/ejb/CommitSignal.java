@@ -4,11 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.relay.cdc.CommittedShards;
-import org.eeoutbox.relay.engine.AdaptiveThrottle;
-import org.eeoutbox.relay.engine.Relay;
-import org.eeoutbox.relay.stores.ListedStores;
-import org.eeoutbox.spi.CapturedEvents;
-import org.eeoutbox.spi.Tenants;
+import org.eeoutbox.relay.stores.StoreRunner;
 
 /**
  * Wakes the relay when a transaction of this server has committed events, never after a rollback, and when the
@@ -17,46 +13,24 @@ import org.eeoutbox.spi.Tenants;
 @ApplicationScoped
 class CommitSignal {
 
-    private volatile Relay relay;
-    private volatile AdaptiveThrottle throttle;
-    private volatile ListedStores listed;
+    private volatile StoreRunner stores;
 
-    void connect(Relay newRelay) {
-        relay = newRelay;
-    }
-
-    void connectListed(ListedStores stores) {
-        listed = stores;
-    }
-
-    void reportTo(AdaptiveThrottle newThrottle) {
-        throttle = newThrottle;
+    void connect(StoreRunner runner) {
+        stores = runner;
     }
 
     void committed(@Observes CommittedEvents committed) {
-        CapturedEvents captured = committed.captured();
-        if (!Tenants.DEFAULT_STORE.equals(committed.store())) {
-            ListedStores others = listed;
-            if (others != null) {
-                others.committed(committed.store(), captured);
-            }
-            return;
-        }
-        AdaptiveThrottle adapting = throttle;
-        if (adapting != null) {
-            captured.commitTime().ifPresent(time -> adapting.committed(time.toNanos(), captured.count()));
-        }
-        Relay connected = relay;
+        StoreRunner connected = stores;
         if (connected != null) {
-            connected.wake(captured.shards());
+            connected.committed(committed.store(), committed.captured());
         }
     }
 
     /** Includes what this server has committed itself; a look in vain costs little. */
     void logged(@Observes CommittedShards committed) {
-        Relay connected = relay;
+        StoreRunner connected = stores;
         if (connected != null) {
-            connected.wakeByLog(committed.shards());
+            connected.logged(committed.shards());
         }
     }
 }

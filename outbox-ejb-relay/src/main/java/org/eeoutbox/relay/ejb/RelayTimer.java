@@ -13,6 +13,8 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,19 +28,18 @@ import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.ConsumerRuntime;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.engine.AdaptiveThrottle;
-import org.eeoutbox.relay.engine.Backpressure;
-import org.eeoutbox.relay.engine.PoolProbe;
 import org.eeoutbox.relay.engine.Publisher;
-import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
-import org.eeoutbox.relay.stores.ListedStores;
+import org.eeoutbox.relay.stores.StoreRelay;
 import org.eeoutbox.relay.stores.StoreRelays;
+import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.stores.StoreRuntime;
+import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.ExternalReader;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.RelayMode;
+import org.eeoutbox.spi.Tenants;
 
 /**
  * Starts the relay with the application, lets it look at the tables from time to time, and stops it. Its transactions
@@ -90,8 +91,8 @@ public abstract class RelayTimer {
     private final ReentrantLock cleaning = new ReentrantLock();
     private final ReentrantLock reading = new ReentrantLock();
     private final LogLimiter troubles = new LogLimiter(System::nanoTime);
-    private Relay relay;
-    private Optional<ListedStores> listed = Optional.empty();
+    private Optional<StoreRunner> runner = Optional.empty();
+    private boolean relays;
     private Optional<DeliveryEngine> delivery = Optional.empty();
     private Duration stopGrace = Duration.ofSeconds(10);
 
@@ -110,29 +111,36 @@ public abstract class RelayTimer {
             startRelayAndTimers();
             delivery.ifPresent(consumers::run);
         } catch (RuntimeException e) {
-            listed.ifPresent(ListedStores::stop);
+            runner.ifPresent(StoreRunner::stop);
             delivery.ifPresent(engine -> engine.stop(Duration.ZERO, () -> {}));
+            // Nobody will call stop(), and on some servers the metrics outlive the application.
+            watch.end();
             throw e;
         }
     }
 
     private void startRelayAndTimers() {
-        if (channels.settings().isEmpty()) {
-            watch.withoutRelay();
-            if (channels.mode() == RelayMode.EXTERNAL) {
-                repeat(READER, READER_MILLIS, READER_MILLIS);
-            } else {
-                startListedStores(Optional.empty());
-            }
-        } else if (channels.channels().isEmpty()) {
+        Optional<RelaySettings> settings = channels.settings();
+        if (settings.isPresent() && channels.channels().isEmpty()) {
             RelayLog.NO_CHANNELS.log();
+        }
+        Optional<RelaySettings> relaying =
+                settings.filter(any -> !channels.channels().isEmpty());
+        relays = relaying.isPresent();
+        stopGrace = relaying.map(RelaySettings::stopGrace).orElse(stopGrace);
+        if (!relays) {
             watch.withoutRelay();
-            startListedStores(Optional.empty());
-        } else {
-            RelaySettings settings = channels.settings().get();
-            startRelay(settings);
-            long millis = settings.heartbeat().toMillis();
-            repeat(HEARTBEAT, millis, millis);
+        }
+        Duration heartbeat = settings.map(RelaySettings::heartbeat).orElse(Duration.ofSeconds(1));
+        startRunner(
+                relaying.map(this::relays),
+                new StoreRuntime(
+                        threads, System::nanoTime, heartbeat, settings.flatMap(RelaySettings::idlePoll), stopGrace));
+        if (relays) {
+            RelayLog.STARTED.log(channels.channels(), relaying.get().relay());
+            repeat(HEARTBEAT, heartbeat.toMillis(), heartbeat.toMillis());
+        } else if (channels.mode() == RelayMode.EXTERNAL) {
+            repeat(READER, READER_MILLIS, READER_MILLIS);
         }
         repeat(RETENTION, 1_000, RETENTION_MILLIS);
     }
@@ -141,67 +149,41 @@ public abstract class RelayTimer {
         timers.createIntervalTimer(first, interval, new TimerConfig(name, false));
     }
 
-    /** Payara finds the method above by its name alone, so this one has another. */
-    private void startRelay(RelaySettings settings) {
-        stopGrace = settings.stopGrace();
+    /** Payara finds the method above by its name alone, so this one has another. Only a Tenants bean can list stores. */
+    private void startRunner(Optional<StoreRelays> parts, StoreRuntime runtime) {
+        Optional<Stores> listing = beans.select(Stores.class).stream()
+                .filter(bean ->
+                        channels.mode() != RelayMode.EXTERNAL && bean.tenants().isPresent())
+                .findFirst();
+        StoreRunner all = new StoreRunner(listing.map(bean -> bean::refresh), parts, this::clean, runtime);
+        runner = Optional.of(all);
+        watch.include(all, () -> listing.map(Stores::isListKnown).orElse(true));
+        all.start();
+        commits.connect(all);
+    }
+
+    private StoreRelays relays(RelaySettings settings) {
         OutboxStore store = store();
-        ManagedThreads managed = new ManagedThreads(threads, contexts);
-        AdaptiveThrottle throttle = new AdaptiveThrottle(System::nanoTime);
-        PoolProbe pool = PoolProbe.of(store, managed, System::nanoTime);
+        Instance<Backlog> backlog = beans.select(Backlog.class);
         Publisher brokers = channels.publisher(beans);
-        relay = new Relay(
-                store,
-                delivery.map(engine -> engine.publisher(brokers)).orElse(brokers),
+        return new StoreRelays(
                 channels.channels(),
                 settings.relay(),
                 new RelayRuntime(
-                        managed,
+                        new ManagedThreads(threads, contexts),
                         System::nanoTime,
                         () -> ThreadLocalRandom.current().nextDouble(),
                         channels.classifier(beans),
-                        watch.over(channels, settings, threads, throttle),
-                        new Backpressure(throttle, pool::isExhausted)));
-        try {
-            relay.start();
-        } catch (RuntimeException e) {
-            // Nobody will call stop(), and on some servers the metrics outlive the application.
-            watch.end();
-            throw e;
-        }
-        commits.connect(relay);
-        if (settings.throttle()) {
-            commits.reportTo(throttle);
-        }
-        RelayLog.STARTED.log(channels.channels(), settings.relay());
-        startListedStores(Optional.of(new StoreRelays(
-                relay,
+                        List.of()),
+                new StoreRelay.Endpoints(
+                        Tenants.DEFAULT_STORE,
+                        store,
+                        backlog.isResolvable() ? backlog.get() : any -> Map.of(),
+                        delivery.map(engine -> engine.publisher(brokers)).orElse(brokers)),
                 each -> delivery.map(engine -> engine.publisher(brokers, each)).orElse(brokers),
                 each -> delivery.ifPresent(engine -> engine.forget(each)),
-                watch::over,
-                settings.throttle())));
-    }
-
-    /** Only an application with a Tenants bean can list any. */
-    private void startListedStores(Optional<StoreRelays> relays) {
-        Instance<Stores> bean = beans.select(Stores.class);
-        if (!bean.isResolvable() || bean.get().tenants().isEmpty()) {
-            return;
-        }
-        Optional<RelaySettings> settings = channels.settings();
-        ListedStores all = new ListedStores(
-                bean.get()::refresh,
-                relays,
-                this::clean,
-                new StoreRuntime(
-                        threads,
-                        System::nanoTime,
-                        settings.map(RelaySettings::heartbeat).orElse(Duration.ofSeconds(1)),
-                        settings.flatMap(RelaySettings::idlePoll),
-                        stopGrace));
-        listed = Optional.of(all);
-        watch.include(all, bean.get()::isListKnown);
-        commits.connectListed(all);
-        all.start();
+                figures -> watch.over(figures, channels, settings, threads),
+                settings.throttle());
     }
 
     private OutboxStore store() {
@@ -220,7 +202,7 @@ public abstract class RelayTimer {
     void elapsed(Timer timer) {
         Tick.survive(() -> {
             if (HEARTBEAT.equals(timer.getInfo())) {
-                watch.beat(relay::heartbeat);
+                runner.ifPresent(watch::beat);
             } else if (READER.equals(timer.getInfo())) {
                 alone(reading, () -> reader.forEach(ExternalReader::follow));
             } else {
@@ -232,7 +214,7 @@ public abstract class RelayTimer {
 
     /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
     private void clean(Housekeeping retention) {
-        if (relay != null || channels.mode() == RelayMode.EXTERNAL || watch.hasConsumers()) {
+        if (relays || channels.mode() == RelayMode.EXTERNAL || watch.hasConsumers()) {
             retention.run();
         } else {
             retention.renew();
@@ -262,14 +244,11 @@ public abstract class RelayTimer {
         watch.end();
     }
 
-    /** The listed stores stop the default store's relay with theirs, within one grace period. */
     private void stopRelay() {
-        if (relay == null) {
-            listed.ifPresent(ListedStores::stop);
-            return;
-        }
         commits.connect(null);
-        listed.ifPresentOrElse(ListedStores::stop, () -> relay.stop(stopGrace));
-        RelayLog.STOPPED.log();
+        runner.ifPresent(StoreRunner::stop);
+        if (relays) {
+            RelayLog.STOPPED.log();
+        }
     }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -34,12 +33,10 @@ import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.health.ChannelStates;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.health.Vitals;
-import org.eeoutbox.relay.metrics.BacklogFeedback;
 import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
@@ -48,7 +45,8 @@ import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.metrics.Metric;
 import org.eeoutbox.relay.metrics.RecentActivity;
 import org.eeoutbox.relay.metrics.RelayMetrics;
-import org.eeoutbox.relay.stores.ListedStores;
+import org.eeoutbox.relay.stores.StoreRelay;
+import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.tracing.CallSpans;
 import org.eeoutbox.relay.tracing.SendSpans;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -56,6 +54,7 @@ import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.Rejections;
+import org.eeoutbox.spi.Tenants;
 
 /**
  * Whoever watches the relay: log, metrics, health, traces. Each is optional, and none that fails keeps the relay from
@@ -74,13 +73,12 @@ class Watch implements RelayStatus {
     private final Pace pace = new Pace(System::nanoTime);
     private final LogView log = new LogView();
     private final Set<String> consumers = ConcurrentHashMap.newKeySet();
-    private volatile Optional<ListedStores> listed = Optional.empty();
+    private volatile Optional<StoreRunner> runner = Optional.empty();
 
     /** The listeners that all stores' relays have. */
     private volatile List<RelayListener> shared = List.of();
 
     private volatile Vitals vitals;
-    private volatile BacklogFeedback backlog;
     private volatile RelayMetrics metrics;
     private volatile Meter meter;
     private volatile RecentActivity activity;
@@ -112,29 +110,23 @@ class Watch implements RelayStatus {
 
     @Override
     public List<StoreStatus> stores() {
-        return listed.map(ListedStores::statuses).orElse(List.of());
+        return runner.map(StoreRunner::statuses).orElse(List.of());
     }
 
     @Override
     public void poll(String store) {
-        listed.ifPresent(stores -> stores.poll(store));
+        runner.ifPresent(stores -> stores.poll(store));
     }
 
-    /** Watches the listed stores too. */
-    void include(ListedStores stores, BooleanSupplier listIsKnown) {
+    /** Watches the stores. */
+    void include(StoreRunner stores, BooleanSupplier listIsKnown) {
         health.health().storeList(listIsKnown);
-        listed = Optional.of(stores);
+        runner = Optional.of(stores);
         health.health().stores(stores::statuses);
     }
 
-    /** The listeners of a listed store's relay. None of them decides whether the node is live or ready. */
-    List<RelayListener> over(String store) {
-        return Stream.concat(Stream.of(new LoggingListener(System::nanoTime, store)), shared.stream())
-                .toList();
-    }
-
     private Optional<String> troubleInListedStores(String channel) {
-        return listed.flatMap(stores -> stores.trouble(channel));
+        return runner.flatMap(stores -> stores.trouble(channel));
     }
 
     /** Watches the typed consumers too. To be called first. */
@@ -150,32 +142,26 @@ class Watch implements RelayStatus {
         startMetrics(Set.of(), found -> {});
     }
 
-    /** The listeners of a relay that is about to start. */
+    /** The listeners of a store's relay. The default store comes first, and only it decides whether the node is live or ready. */
     List<RelayListener> over(
-            ChannelExtension extension, RelaySettings settings, ThreadFactory threads, AdaptiveThrottle throttle) {
+            StoreRelay.Figures store, ChannelExtension extension, RelaySettings settings, ThreadFactory threads) {
+        if (!store.store().equals(Tenants.DEFAULT_STORE)) {
+            return Stream.concat(Stream.of(new LoggingListener(System::nanoTime, store.store())), shared.stream())
+                    .toList();
+        }
         Set<String> channels = extension.channels();
-        ChannelStates states = new ChannelStates(channels, System::nanoTime);
-        Instance<Backlog> tables = beans.select(Backlog.class);
-        BacklogView view = tables.isResolvable() ? new BacklogView(tables.get(), channels, System::nanoTime) : null;
-        Executor background =
-                work -> threads.newThread(() -> Tick.survive(work)).start();
-        backlog = view == null ? null : new BacklogFeedback(view, throttle, channels, states::isDead, background);
+        ChannelStates states = store.states();
         Vitals.Surroundings surroundings = new Vitals.Surroundings(
                 System::nanoTime, threads, channel -> extension.bound(channel).probe(), settings.heartbeat());
-        Vitals now = new Vitals(
-                settings.health(),
-                states,
-                channel -> view == null ? Optional.empty() : view.lasting(channel),
-                surroundings);
+        Vitals now = new Vitals(settings.health(), states, store.backlog()::lasting, surroundings);
         now.include(this::troubleInListedStores);
         vitals = now;
         health.health().started(now);
         startMetrics(channels, found -> {
-            show(found, channels, states, view);
+            show(found, channels, states, store.backlog());
             found.gauge(
                     Metric.THROTTLE_LIMIT,
-                    () -> throttle.limit()
-                            + listed.map(ListedStores::throttleLimit).orElse(0.0));
+                    () -> runner.map(StoreRunner::throttleLimit).orElse(0.0));
         });
         activity = new RecentActivity(channels, System::currentTimeMillis);
         List<RelayListener> common = new ArrayList<>(List.of(activity));
@@ -185,8 +171,7 @@ class Watch implements RelayStatus {
         optional("traces", () -> SendSpans.find(beans, extension::bound)).ifPresent(common::add);
         shared = Stream.concat(Stream.of(states.acksElsewhere()), common.stream())
                 .toList();
-        return Stream.concat(
-                        Stream.of(new LoggingListener(System::nanoTime), states, now.listener(), pace), common.stream())
+        return Stream.concat(Stream.of(new LoggingListener(System::nanoTime), now.listener(), pace), common.stream())
                 .toList();
     }
 
@@ -288,8 +273,8 @@ class Watch implements RelayStatus {
                             : 0,
                     channel);
         }
-        if (view != null) {
-            view.show(meter, channel -> listed.stream().flatMap(stores -> stores.backlogs(channel)));
+        if (beans.select(Backlog.class).isResolvable()) {
+            view.show(meter, channel -> runner.stream().flatMap(stores -> stores.backlogs(channel)));
         }
     }
 
@@ -322,15 +307,8 @@ class Watch implements RelayStatus {
     }
 
     /** A heartbeat that does not have to look shows all the same that the timer works. */
-    void beat(Runnable heartbeat) {
-        vitals.beat(() -> {
-            if (pace.isDue()) {
-                heartbeat.run();
-            }
-            if (backlog != null) {
-                backlog.refresh();
-            }
-        });
+    void beat(StoreRunner stores) {
+        vitals.beat(() -> stores.tick(pace.isDue()));
     }
 
     void end() {

@@ -128,14 +128,7 @@ public final class Relay {
      *
      * @param demand runs, on any thread and perhaps under a lock, when {@link #startWorkers} has something to do
      */
-    public Relay sibling(
-            OutboxStore tables,
-            Publisher sink,
-            List<RelayListener> observers,
-            Backpressure backpressure,
-            Runnable demand) {
-        RelayRuntime own = new RelayRuntime(
-                runtime.threads(), clock, runtime.random(), runtime.classifier(), observers, backpressure);
+    public Relay sibling(OutboxStore tables, Publisher sink, RelayRuntime own, Runnable demand) {
         Relay sibling = new Relay(tables, sink, family, own, demand);
         sibling.started.set(true);
         sibling.running = true;

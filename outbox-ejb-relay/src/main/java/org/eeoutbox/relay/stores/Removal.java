@@ -13,11 +13,14 @@ final class Removal {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final ListedStore store;
+    private final Runnable forget;
     private final StoreRuntime runtime;
     private final AtomicBoolean reported = new AtomicBoolean();
     private volatile Chore chore = Chore.NONE;
 
-    Removal(ListedStore store, StoreRuntime runtime) {
+    /** {@code forget} runs once the relay has stopped. */
+    Removal(ListedStore store, Runnable forget, StoreRuntime runtime) {
+        this.forget = forget;
         this.store = store;
         this.runtime = runtime;
     }
@@ -43,7 +46,8 @@ final class Removal {
 
     private void remove() {
         try {
-            store.relay().ifPresent(relay -> relay.stop(runtime.stopGrace()));
+            store.relay().ifPresent(relay -> relay.engine().stop(runtime.stopGrace()));
+            forget.run();
             Chore.stop(store.chores());
             store.relay()
                     .map(StoreRelay::unpublished)

@@ -7,21 +7,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Backpressure;
 import org.eeoutbox.relay.engine.PoolProbe;
+import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.relay.health.ChannelStates;
 import org.eeoutbox.relay.metrics.BacklogFeedback;
 import org.eeoutbox.relay.metrics.BacklogView;
+import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.eeoutbox.spi.CapturedEvents;
+import org.eeoutbox.spi.OutboxStore;
 import org.jspecify.annotations.Nullable;
 
-/** The relay of one listed store, with its own throttle, pool probe, backlog figures and channel states. Thread-safe. */
-final class StoreRelay {
+/** The relay of one store, with its own throttle, pool probe, backlog figures and channel states. Thread-safe. */
+public final class StoreRelay {
+
+    /** Where a relay reads and publishes. */
+    public record Endpoints(String store, OutboxStore outbox, Backlog backlog, Publisher publisher) {}
+
+    /** What health and metrics can read of a relay. */
+    public record Figures(String store, ChannelStates states, BacklogView backlog) {}
 
     /** Keeps the failure of a claim or settlement until the store works again. A read-only database fails no poll. */
     private static final class ClaimFailure implements RelayListener {
@@ -38,8 +51,8 @@ final class StoreRelay {
         }
     }
 
-    private final Store store;
-    private final StoreRelays parts;
+    private final Backlog tables;
+    private final boolean throttles;
     private final Set<String> channels;
     private final AdaptiveThrottle throttle;
     private final ChannelStates states;
@@ -48,26 +61,46 @@ final class StoreRelay {
     private final ClaimFailure claims = new ClaimFailure();
     private final Relay relay;
 
-    /** Does not reach the database. */
-    StoreRelay(Store store, StoreRelays parts, StoreRuntime runtime, Runnable demand) {
-        this.store = store;
-        this.parts = parts;
-        this.channels = parts.first().channels();
-        this.throttle = new AdaptiveThrottle(runtime.nanoClock());
-        this.states = new ChannelStates(channels, runtime.nanoClock());
-        this.view = new BacklogView(store.backlog(), channels, runtime.nanoClock());
-        this.feedback = new BacklogFeedback(view, throttle, channels, states::isDead, Runnable::run);
-        List<RelayListener> listeners = new ArrayList<>(parts.listeners().apply(store.name()));
-        listeners.add(states);
-        listeners.add(claims);
-        PoolProbe pool = PoolProbe.of(store.outbox(), runtime.threads(), runtime.nanoClock());
-        this.relay = parts.first()
-                .sibling(
-                        store.outbox(),
-                        parts.publishers().apply(store),
-                        listeners,
-                        new Backpressure(throttle, pool::isExhausted),
-                        demand);
+    private StoreRelay(Endpoints store, StoreRelays parts, Executor readings, Function<RelayRuntime, Relay> engine) {
+        RelayRuntime shared = parts.runtime();
+        LongSupplier clock = shared.nanoClock();
+        this.tables = store.backlog();
+        this.throttles = parts.throttles();
+        this.channels = parts.channels();
+        this.throttle = new AdaptiveThrottle(clock);
+        this.states = new ChannelStates(channels, clock);
+        this.view = new BacklogView(tables, channels, clock);
+        this.feedback = new BacklogFeedback(view, throttle, channels, states::isDead, readings);
+        List<RelayListener> listeners = new ArrayList<>(List.of(states, claims));
+        listeners.addAll(parts.listeners().apply(new Figures(store.store(), states, view)));
+        PoolProbe pool = PoolProbe.of(store.outbox(), shared.threads(), clock);
+        this.relay = engine.apply(new RelayRuntime(
+                shared.threads(),
+                clock,
+                shared.random(),
+                shared.classifier(),
+                listeners,
+                new Backpressure(throttle, pool::isExhausted)));
+    }
+
+    /** The default store's relay, which keeps its workers' threads. The executor reads its backlog, so that no poll is delayed. */
+    static StoreRelay first(StoreRelays parts, Executor readings) {
+        Endpoints store = parts.first();
+        return new StoreRelay(
+                store,
+                parts,
+                readings,
+                runtime -> new Relay(store.outbox(), store.publisher(), parts.channels(), parts.config(), runtime));
+    }
+
+    /** A listed store's relay, which has threads only on demand. Does not reach the database. */
+    StoreRelay sibling(Store store, StoreRelays parts, Runnable demand) {
+        Publisher publisher = parts.publishers().apply(store);
+        return new StoreRelay(
+                new Endpoints(store.name(), store.outbox(), store.backlog(), publisher),
+                parts,
+                Runnable::run,
+                runtime -> relay.sibling(store.outbox(), publisher, runtime, demand));
     }
 
     Relay engine() {
@@ -78,12 +111,16 @@ final class StoreRelay {
     Optional<Duration> poll() {
         boolean hasWork = relay.poll();
         channels.forEach(view::of); // The view reads only while somebody asks.
+        refreshBacklog();
+        return hasWork ? Optional.of(Duration.ZERO) : tables.untilDue(channels);
+    }
+
+    void refreshBacklog() {
         feedback.refresh();
-        return hasWork ? Optional.of(Duration.ZERO) : store.backlog().untilDue(channels);
     }
 
     void committed(CapturedEvents captured) {
-        if (parts.throttles()) {
+        if (throttles) {
             captured.commitTime().ifPresent(time -> throttle.committed(time.toNanos(), captured.count()));
         }
         relay.wake(captured.shards());
@@ -112,14 +149,9 @@ final class StoreRelay {
         return known;
     }
 
-    void stop(Duration grace) {
-        relay.stop(grace);
-        parts.forget().accept(store);
-    }
-
     /** Reads the tables, and adds up all channels. */
     Standing unpublished() {
-        return store.backlog().read(channels).values().stream()
+        return tables.read(channels).values().stream()
                 .reduce(new Standing(0, Optional.empty(), 0, 0, 0, false), BacklogView::sum);
     }
 }

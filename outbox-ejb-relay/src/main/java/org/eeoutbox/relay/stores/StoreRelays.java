@@ -1,25 +1,31 @@
 package org.eeoutbox.relay.stores;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.engine.Publisher;
-import org.eeoutbox.relay.engine.Relay;
+import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.engine.RelayRuntime;
 
 /**
- * What the relays of listed stores are made of. None of the functions may block.
+ * What the relays of all stores are made of. None of the functions may block for a listed store.
  *
- * @param first the default store's relay, whose channels and settings they share
- * @param publishers supplies a store's publisher
+ * @param runtime its listeners and its backpressure are replaced by each store's own
+ * @param first the default store
+ * @param publishers supplies a listed store's publisher
  * @param forget releases that, once the store's relay has stopped
- * @param listeners supplies the listeners for the store of a name
+ * @param listeners supplies the listeners for a store's relay
  * @param throttles whether backlogs yield to the application's transactions
  */
 public record StoreRelays(
-        Relay first,
+        Set<String> channels,
+        RelayConfig config,
+        RelayRuntime runtime,
+        StoreRelay.Endpoints first,
         Function<Store, Publisher> publishers,
         Consumer<Store> forget,
-        Function<String, List<RelayListener>> listeners,
+        Function<StoreRelay.Figures, List<RelayListener>> listeners,
         boolean throttles) {}

@@ -1,4 +1,4 @@
-/** Serves the stores that the application lists besides the default one. Plain Java. Not API. */
+/** Runs the relay of the default store, and of each store that the application lists. Plain Java. Not API. */
 @NullMarked
 package org.eeoutbox.relay.stores;
 

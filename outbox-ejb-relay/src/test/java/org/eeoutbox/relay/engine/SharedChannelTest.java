@@ -11,7 +11,6 @@ import static org.eeoutbox.relay.engine.RelayFixture.eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -99,7 +98,7 @@ class SharedChannelTest extends StoresFixture {
         }
         start();
         eventually().until(() -> !sentAt.isEmpty());
-        firstRelay.wake(Set.of(SHARD));
+        first.wake();
         settle();
 
         for (int step = 2; step <= 12; step++) {
@@ -147,7 +146,7 @@ class SharedChannelTest extends StoresFixture {
         idle.commit("y");
         eventually().until(() -> idle.broker.open() == 1);
         first.rows.append(SHARD, "z");
-        firstRelay.wake(Set.of(SHARD));
+        first.wake();
         eventually().until(() -> first.broker.open() == 1);
 
         settle();
@@ -182,7 +181,7 @@ class SharedChannelTest extends StoresFixture {
         start();
         passUntil(ofSeconds(10), () -> store.polls() > 2);
 
-        firstRelay.heartbeat();
+        stores.tick(true);
 
         assertThat(heartbeats).hasValue(1);
     }

@@ -25,8 +25,9 @@ import java.util.stream.IntStream;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.internal.tenant.Store;
-import org.eeoutbox.relay.stores.ListedStores;
+import org.eeoutbox.relay.stores.StoreRelay;
 import org.eeoutbox.relay.stores.StoreRelays;
+import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.stores.StoreRuntime;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.CapturedEvents;
@@ -64,8 +65,8 @@ abstract class StoresFixture {
     RelayConfig config = RelayFixture.CONFIG;
     Duration heartbeat = Duration.ofSeconds(1);
     Duration grace = Duration.ZERO;
-    ListedStores stores;
-    Relay firstRelay;
+    StoreRunner stores;
+    private boolean relaying;
     volatile Thread supervisor;
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -105,6 +106,10 @@ abstract class StoresFixture {
 
         void commit(String aggregate) {
             rows.append(SHARD, aggregate);
+            wake();
+        }
+
+        void wake() {
             stores.committed(name, COMMIT);
         }
 
@@ -206,19 +211,16 @@ abstract class StoresFixture {
     }
 
     void start() {
-        firstRelay = new Relay(
-                first.rows,
-                first.publisher,
-                Set.of(CHANNEL),
-                config,
-                new RelayRuntime(this::thread, now::get, () -> 0.5, (event, cause) -> Trouble.CHANNEL, List.of()));
-        firstRelay.start();
         start(
                 Optional.of(new StoreRelays(
-                        firstRelay,
+                        Set.of(CHANNEL),
+                        config,
+                        new RelayRuntime(
+                                this::thread, now::get, () -> 0.5, (event, cause) -> Trouble.CHANNEL, List.of()),
+                        new StoreRelay.Endpoints(first.name(), first.rows, first.backlog(), first.publisher),
                         store -> ((Tables) store).publisher,
                         forgotten::add,
-                        name -> List.of(events),
+                        store -> store.store().equals(first.name()) ? List.of() : List.of(events),
                         true)),
                 Housekeeping::run);
     }
@@ -239,7 +241,8 @@ abstract class StoresFixture {
                 heartbeat,
                 Optional.empty(),
                 grace);
-        stores = new ListedStores(() -> listing.get(), relays, retention, runtime);
+        stores = new StoreRunner(Optional.of(() -> listing.get()), relays, retention, runtime);
+        relaying = relays.isPresent();
         stores.start();
     }
 
@@ -254,7 +257,7 @@ abstract class StoresFixture {
     /** Without the supervisor and the default store's workers. */
     long storeThreads() {
         threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
-        return threads.size() - 1L - (firstRelay == null ? 0 : config.workers());
+        return threads.size() - 1L - (relaying ? config.workers() : 0);
     }
 
     /** Moves the clock, and ends every wait, so that the threads see the new time. */

@@ -73,7 +73,18 @@ class ConsumerMetricsTest {
 
         assertThat(metrics.isFailing("billing")).isFalse();
         assertThat(recorded)
-                .isEqualTo(Map.of(Metric.CALL_TIME, List.of(7L, 7L), Metric.CONSUMER_LAG, List.of(3_000_000_000L)));
+                .isEqualTo(Map.of(
+                        Metric.CALL_TIME, List.of(7L, 7L),
+                        Metric.CONSUMER_LAG, List.of(3_000_000_000L),
+                        Metric.RETIRED, List.of()));
+    }
+
+    @Test
+    void aRetiredTenantsEventsAreCounted() {
+        metrics.dropped("orders");
+        metrics.dropped("orders");
+
+        assertThat(recorded).containsEntry(Metric.RETIRED, List.of(1L, 1L));
     }
 
     @Test

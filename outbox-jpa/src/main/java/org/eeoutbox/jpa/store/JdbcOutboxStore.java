@@ -139,7 +139,7 @@ public final class JdbcOutboxStore implements OutboxStore {
             open(missing);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "OUTBOX-278 The channels {0} were no longer registered in the outbox tables, which seem to have"
+                    "OUTBOX-342 The channels {0} were no longer registered in the outbox tables, which seem to have"
                             + " been recreated. They are registered again.",
                     missing);
         }

@@ -3,8 +3,6 @@ package org.eeoutbox.tests.tenants;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.eeoutbox.lab.War;
-import org.assertj.core.api.ThrowingConsumer;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -20,9 +18,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.War;
 
 /** A deployed application, on databases and topics of its own. */
 final class Application {

@@ -31,6 +31,17 @@ interface TenantContract {
         assertThat(app().log()).noneMatch(line -> line.contains("OUTBOX-170"));
     }
 
+    /** The transaction is already committing when it is suspended for {@code Tenants.storeOf}. */
+    @Test
+    default void anEntityCallbackFiresAsItsTenant() {
+        long order = app().newOrder();
+
+        app().call("callback", Map.of("tenant", "acme", "order", order, "total", 1));
+        app().call("callback", Map.of("tenant", "globex", "order", order, "total", 2));
+
+        app().awaitInvoices(order, "acme 1", "globex 2");
+    }
+
     @Test
     default void firingWithoutATenantFails() {
         long order = app().newOrder();

@@ -38,7 +38,7 @@ class TenantFailuresIT {
             <datasource jndi-name="java:/jdbc/%1$s" pool-name="own-%1$s">
               <connection-url>%2$s</connection-url>
               <driver>postgresql</driver>
-              <security user-name="%3$s" password="%4$s"/>
+              <security><user-name>%3$s</user-name><password>%4$s</password></security>
               <validation>
                 <valid-connection-checker class-name="org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker"/>
                 <validate-on-match>true</validate-on-match>
@@ -108,13 +108,16 @@ class TenantFailuresIT {
     private void awaitInvoices(Map<String, Integer> expected) {
         await().untilAsserted(() -> {
             List<String> found = app.databases().invoices("''", "true");
-            assertThat(found).hasSize(expected.values().stream().mapToInt(count -> count).sum());
-            expected.forEach((tenant, count) -> assertThat(found).filteredOn((tenant + " ")::equals).hasSize(count));
+            assertThat(found)
+                    .hasSize(expected.values().stream().mapToInt(count -> count).sum());
+            expected.forEach((tenant, count) ->
+                    assertThat(found).filteredOn((tenant + " ")::equals).hasSize(count));
         });
     }
 
     private void awaitLog(String... parts) {
-        await().untilAsserted(() -> assertThat(app.log()).anySatisfy(line -> assertThat(line).contains(parts)));
+        await().untilAsserted(() ->
+                assertThat(app.log()).anySatisfy(line -> assertThat(line).contains(parts)));
     }
 
     @Test
@@ -134,7 +137,8 @@ class TenantFailuresIT {
         deploy("Recreated", Setup.of(Style.DATABASE), "acme,globex", war -> {});
         fire("orders", "acme", 1);
         awaitInvoices(Map.of("acme", 1));
-        await().until(() -> app.databases().strings("acme", DatabaseContract.UNPUBLISHED).isEmpty());
+        await().until(() ->
+                app.databases().strings("acme", DatabaseContract.UNPUBLISHED).isEmpty());
 
         administer("postgres", "CREATE DATABASE blank TEMPLATE initech");
         app.databases().createOutbox("blank");
@@ -151,10 +155,15 @@ class TenantFailuresIT {
     void aLockedUserOfOneSchemaStopsNoOtherTenant() throws IOException {
         deploy("LockedUser", Setup.of(Style.SCHEMA), "acme,globex", war -> {
             for (String user : List.of("acme", "globex")) {
-                administer(SHARED, "CREATE ROLE " + user + " SUPERUSER LOGIN PASSWORD '" + server.postgres.password() + "'");
+                administer(
+                        SHARED,
+                        "CREATE ROLE " + user + " SUPERUSER LOGIN PASSWORD '" + server.postgres.password() + "'");
             }
             addDataSources(war, dataSource("acme", SHARED, "acme") + dataSource("globex", SHARED, "globex"));
-            change(war, "META-INF/persistence.xml", unit -> unit.replace(TenantSchemas.class.getName(), TenantLogins.class.getName()));
+            change(
+                    war,
+                    "META-INF/persistence.xml",
+                    unit -> unit.replace(TenantSchemas.class.getName(), TenantLogins.class.getName()));
             war.withClass(TenantLogins.class);
         });
         List<String> channels = List.of("orders", "imports"); // With parking, and with batches.
@@ -167,7 +176,9 @@ class TenantFailuresIT {
         channels.forEach(channel -> fire(channel, "globex", 50));
 
         awaitInvoices(Map.of("globex", 100));
-        await().untilAsserted(() -> assertThat(app.databases().strings(SHARED, ATTEMPTS)).hasSize(300).containsOnly("0"));
+        await().untilAsserted(() -> assertThat(app.databases().strings(SHARED, ATTEMPTS))
+                .hasSize(300)
+                .containsOnly("0"));
         awaitLog("OUTBOX-340", "'acme'");
 
         administer(SHARED, "ALTER ROLE acme LOGIN");
@@ -226,7 +237,9 @@ class TenantFailuresIT {
         administer("postgres", "ALTER DATABASE catalogue ALLOW_CONNECTIONS false");
         disconnect("datname = 'catalogue'");
         channels.forEach(channel -> app.databases().pause("globex", channel, false));
-        await().untilAsserted(() -> assertThat(app.databases().strings("globex", ATTEMPTS)).hasSize(6).containsOnly("0"));
+        await().untilAsserted(() -> assertThat(app.databases().strings("globex", ATTEMPTS))
+                .hasSize(6)
+                .containsOnly("0"));
 
         administer("postgres", "ALTER DATABASE catalogue ALLOW_CONNECTIONS true");
         fire("orders", "acme", 1);

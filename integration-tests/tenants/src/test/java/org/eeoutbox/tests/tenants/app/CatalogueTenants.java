@@ -32,7 +32,8 @@ public class CatalogueTenants extends DatabaseTenants {
     }
 
     private static Optional<String> read(String column, String tenant) {
-        try (Connection connection = InitialContext.<DataSource>doLookup("java:/jdbc/catalogue").getConnection();
+        try (Connection connection = InitialContext.<DataSource>doLookup("java:/jdbc/catalogue")
+                        .getConnection();
                 PreparedStatement query = connection.prepareStatement("SELECT * FROM tenant WHERE name = ?")) {
             query.setString(1, tenant);
             try (ResultSet rows = query.executeQuery()) {

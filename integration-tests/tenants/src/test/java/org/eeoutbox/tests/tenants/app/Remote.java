@@ -36,6 +36,7 @@ public class Remote extends HttpServlet {
     private Object run(HttpServletRequest request) {
         switch (request.getPathInfo()) {
             case "/fire" -> actions.fire(request.getParameter("channel"), order(request), total(request));
+            case "/callback" -> actions.fireFromCallback(order(request), total(request));
             case "/schedule" -> actions.schedule(order(request), total(request));
             case "/allow" -> Consumers.ALLOWED.add(order(request));
             case "/tenants" -> System.setProperty("shop.tenants", request.getParameter("names"));

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -23,16 +24,20 @@ import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.Housekeeping;
+import org.eeoutbox.spi.ShardId;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all listed stores. Started once and stopped once. Thread-safe; only {@link #stop} blocks.
+ * Runs all stores of a deployment: it creates their relays, passes commits to them, adds up their figures, and stops them within one
+ * grace period. Started once and stopped once. Thread-safe.
  *
- * <p>One permanent thread, the supervisor, starts every other: workers, polls, retention, removals and the reading of the
- * list. It calls neither a database nor the application, so nothing can hold it up. A committing thread does not start a
- * worker itself, because the new thread would inherit its context, including its tenant.
+ * <p>The default store keeps its workers, and the container's timer {@linkplain #tick ticks} it, which is what liveness watches. A
+ * listed store has no thread while it is idle. For those, one permanent thread, the supervisor, starts every other: workers, polls,
+ * retention, removals and the reading of the list. It calls neither a database nor the application, so nothing can hold it up. A
+ * committing thread does not start a worker itself, because the new thread would inherit its context, including its tenant.
  */
-public final class ListedStores {
+public final class StoreRunner {
 
     private static final long TICK_MILLIS = 100;
     private static final long TICK_MILLIS_WITHOUT_STORES = 1_000;
@@ -45,8 +50,10 @@ public final class ListedStores {
 
     private record DuePoll(ListedStore store, long overdue) {}
 
+    private final boolean listsStores;
     private final StoreListing listing;
     private final Optional<StoreRelays> relays;
+    private final Optional<StoreRelay> first;
     private final Consumer<Housekeeping> retention;
     private final StoreRuntime runtime;
     private final LogLimiter errors;
@@ -58,28 +65,46 @@ public final class ListedStores {
     private List<Store> served = List.of();
 
     /**
-     * Does nothing yet.
+     * Creates the default store's relay, and starts nothing yet.
      *
-     * @param listing reads the list of stores; may block
+     * @param listing reads the list of stores, and may block; empty if the application cannot have one
      * @param relays empty on a node that only stores events
-     * @param retention what to do with a store's retention
-     * @param runtime threads and times
+     * @param retention what to do with a listed store's retention
      */
-    public ListedStores(
-            Supplier<List<Store>> listing,
+    public StoreRunner(
+            Optional<Supplier<List<Store>>> listing,
             Optional<StoreRelays> relays,
             Consumer<Housekeeping> retention,
             StoreRuntime runtime) {
-        this.listing = new StoreListing(listing, runtime);
+        this.listsStores = listing.isPresent();
+        this.listing = new StoreListing(listing.orElse(List::of), runtime);
         this.relays = relays;
         this.retention = retention;
         this.runtime = runtime;
         this.errors = new LogLimiter(runtime.nanoClock());
+        this.first = relays.map(parts -> StoreRelay.first(parts, work -> Chore.start(runtime, work, () -> {})));
     }
 
-    /** Returns at once; the list is read and the stores are checked in the background. */
+    /**
+     * Opens the default store. The list is read and its stores are checked in the background.
+     *
+     * @throws org.eeoutbox.OutboxConfigurationException if the default store's tables do not fit; nothing is started then
+     */
     public void start() {
-        supervisor = Chore.start(runtime, this::run, () -> {});
+        first.ifPresent(relay -> relay.engine().start());
+        if (listsStores) {
+            supervisor = Chore.start(runtime, this::run, () -> {});
+        }
+    }
+
+    /** One heartbeat of the default store. It need not poll while the WAL reports each commit. Blocks while its database does. */
+    public void tick(boolean poll) {
+        first.ifPresent(relay -> {
+            if (poll) {
+                relay.engine().heartbeat();
+            }
+            relay.refreshBacklog();
+        });
     }
 
     private void run() {
@@ -122,13 +147,14 @@ public final class ListedStores {
         Map<String, Store> byName = listed.stream().collect(Collectors.toMap(Store::name, store -> store));
         stores.forEach((name, known) -> {
             if (!known.store().equals(byName.get(name))) {
-                removals.add(new Removal(known, runtime));
+                removals.add(new Removal(
+                        known, () -> relays.ifPresent(parts -> parts.forget().accept(known.store())), runtime));
                 stores.remove(name);
             }
         });
         for (Store store : listed) {
             if (!stores.containsKey(store.name())) {
-                Optional<StoreRelay> relay = relays.map(parts -> new StoreRelay(store, parts, runtime, bell::release));
+                Optional<StoreRelay> relay = first.map(own -> own.sibling(store, relays.orElseThrow(), bell::release));
                 stores.put(store.name(), new ListedStore(store, relay, runtime));
                 RelayLog.STORE_ADDED.log(store.name());
             }
@@ -172,13 +198,22 @@ public final class ListedStores {
 
     /** A transaction has committed events to a store. Cheap enough for its thread. */
     public void committed(String name, CapturedEvents captured) {
+        if (name.equals(Tenants.DEFAULT_STORE)) {
+            first.ifPresent(relay -> relay.committed(captured));
+            return;
+        }
         ListedStore store = find(name);
         if (store != null) {
             store.committed(captured);
         }
     }
 
-    /** Has a store polled within a heartbeat, even if it is idle. */
+    /** The WAL has commits, which can only be the default store's. */
+    public void logged(Set<ShardId> shards) {
+        first.ifPresent(relay -> relay.engine().wakeByLog(shards));
+    }
+
+    /** Has a listed store polled within a heartbeat, even if it is idle. */
     public void poll(String name) {
         ListedStore store = find(name);
         if (store != null) {
@@ -196,22 +231,24 @@ public final class ListedStores {
         return store;
     }
 
-    /** Each store as last seen, by name. */
+    /** Each listed store as last seen, by name. */
     public List<StoreStatus> statuses() {
         return stores.values().stream().map(ListedStore::status).toList();
     }
 
-    /** A channel's backlog in each store that works, as last read. */
+    /** A channel's backlog in each listed store that works, as last read. */
     public Stream<Standing> backlogs(String channel) {
         return workingRelays().flatMap(relay -> relay.backlog(channel).stream());
     }
 
-    /** The sum of the stores' throttle limits. */
+    /** The sum of all stores' throttle limits. */
     public double throttleLimit() {
-        return workingRelays().mapToDouble(StoreRelay::throttleLimit).sum();
+        return Stream.concat(first.stream(), workingRelays())
+                .mapToDouble(StoreRelay::throttleLimit)
+                .sum();
     }
 
-    /** Why a store that itself works cannot publish to a channel, if there is one. */
+    /** Why a listed store that itself works cannot publish to a channel, if there is one. */
     public Optional<String> trouble(String channel) {
         return stores.values().stream()
                 .flatMap(store -> store
@@ -226,7 +263,7 @@ public final class ListedStores {
         return stores.values().stream().flatMap(store -> store.workingRelay().stream());
     }
 
-    /** Stops all relays within one grace period, including the default store's. */
+    /** Stops all relays within one grace period. */
     public void stop() {
         stopping = true;
         bell.release();
@@ -238,7 +275,7 @@ public final class ListedStores {
             chores.add(removal.chore());
         }
         List<Relay> engines = new ArrayList<>();
-        relays.ifPresent(parts -> engines.add(parts.first()));
+        first.ifPresent(relay -> engines.add(relay.engine()));
         for (ListedStore store : all) {
             store.relay().ifPresent(relay -> engines.add(relay.engine()));
             chores.addAll(store.chores());
