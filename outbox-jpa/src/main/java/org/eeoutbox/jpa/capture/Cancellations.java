@@ -99,11 +99,17 @@ public class Cancellations implements OutboxSchedule {
     private int delete(Scope scope, AggregateKey aggregate, String type) {
         try {
             TransactionSql sql = TransactionSql.early(em);
-            if (scope.tenant().isPresent()) {
+            ScheduledRows rows = new ScheduledRows(sql, scope.store().schema());
+            if (scope.tenant().isEmpty()) {
+                return rows.delete(aggregate, type);
+            }
+            TransactionTenant tenant = TransactionTenant.of(registry);
+            tenant.check(em, scope.tenant().get(), () -> "The event " + type + " was cancelled");
+            return tenant.ownStatements(() -> {
                 // In another tenant's database there would be nothing to cancel, and the event would stay.
                 guard.check(em, sql, scope, List.of(aggregate.channel()));
-            }
-            return new ScheduledRows(sql, scope.store().schema()).delete(aggregate, type);
+                return rows.delete(aggregate, type);
+            });
         } catch (OutboxCaptureException e) {
             registry.setRollbackOnly();
             throw e;

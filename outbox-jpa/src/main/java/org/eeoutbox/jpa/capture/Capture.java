@@ -182,7 +182,12 @@ public class Capture implements Outbox {
                     + MessagingKeys.channel(channel) + "*; the channels are " + config.channels() + ".");
         }
         PendingEvent event = PendingEvent.of(message, channel, config.shards(), trace);
-        current(scope).add(event);
+        TransactionCapture capture = current(scope);
+        scope.tenant().ifPresent(tenant -> {
+            TransactionTenant.of(registry).check(em, tenant, () -> "The event " + given.type() + " was fired");
+            requireOneStore((Scope) registry.getResource(Scope.class), scope);
+        });
+        capture.add(event);
         fired.add(channel, message);
         return event.id();
     }
@@ -206,15 +211,14 @@ public class Capture implements Outbox {
                         e);
             }
             current = begun;
-        } else if (scope.tenant().isPresent() && registry.getResource(Scope.class) instanceof Scope first) {
-            requireOneStore(first, scope);
         }
         return current;
     }
 
-    /** A transaction's EntityManager has one connection. */
-    private static void requireOneStore(Scope first, Scope next) {
+    /** A transaction's EntityManager has one connection, so the second tenant's writes must not commit either. */
+    private void requireOneStore(Scope first, Scope next) {
         if (!first.store().hasTablesOf(next.store())) {
+            registry.setRollbackOnly();
             throw new OutboxCaptureException("The tenant '" + next.tenant().orElseThrow() + "' of the store '"
                     + next.store().name() + "' fired an event in a transaction that has events for the store '"
                     + first.store().name() + "'. Use a transaction for each store.");
@@ -232,6 +236,9 @@ public class Capture implements Outbox {
 
     /** The entity's mapping is adapted to the default store, whose schema name and availability a listed one need not share. */
     private EventWriter writer(TransactionSql sql, Scope scope, List<PendingEvent> events) {
+        if (scope.tenant().isPresent()) {
+            TransactionTenant.of(registry).checkAtCommit();
+        }
         Set<String> channels = new HashSet<>();
         events.forEach(event -> channels.add(event.shard().channel()));
         guard.check(em, sql, scope, channels);

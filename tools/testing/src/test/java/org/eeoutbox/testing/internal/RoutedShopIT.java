@@ -22,6 +22,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOrderException;
@@ -110,6 +111,9 @@ class RoutedShopIT {
                             work.bill("opens the persistence context");
                             as("acme", () -> bean(Outbox.class).append(order().build()));
                         })))
+                .hasMessageContaining("opened for 'globex' and not for 'acme'");
+        RoutedShop.ROUTES.clear();
+        assertThatThrownBy(() -> append("acme", order()))
                 .hasStackTraceContaining("than the store 'acme' of the tenant 'acme'");
         RoutedShop.LISTED.clear();
         bean(Stores.class).refresh();
@@ -118,6 +122,27 @@ class RoutedShopIT {
         assertThat(events(acme.source())).isEmpty();
         assertThat(events(shared())).isEmpty();
         assertThat(invoices(shared())).isEmpty();
+    }
+
+    @Test
+    void aLoopOverTenantsInOneTransactionCommitsNothingEvenIfItCatches() throws Exception {
+        deploy(Map.of());
+        Work work = bean(Work.class);
+        List<String> errors = new ArrayList<>();
+        Runnable billAndFire = () -> {
+            work.bill("purchase");
+            try {
+                bean(Outbox.class).append(order().build());
+            } catch (OutboxCaptureException e) {
+                errors.add(e.getMessage());
+            }
+        };
+
+        work.inTransaction(() -> List.of("globex", "initech").forEach(tenant -> as(tenant, billAndFire)));
+
+        assertThat(invoices(shared())).isEmpty();
+        assertThat(events(shared())).isEmpty();
+        assertThat(errors).singleElement().asString().contains("as the tenant 'initech'", "NOT_SUPPORTED");
     }
 
     @Test
@@ -147,7 +172,11 @@ class RoutedShopIT {
                             bean(Work.class).bill("opens the persistence context");
                             as("acme", cancel);
                         })))
+                .hasMessageContaining("opened for 'globex' and not for 'acme'");
+        RoutedShop.ROUTES.clear();
+        assertThatThrownBy(() -> as("acme", () -> bean(Work.class).inTransaction(cancel)))
                 .hasMessageContaining("another database");
+        RoutedShop.ROUTES.put("acme", acme.source());
         as("acme", () -> bean(Work.class).inTransaction(cancel));
         as(
                 "globex",
