@@ -2,6 +2,8 @@ package org.eeoutbox.relay.consumer;
 
 import java.util.Optional;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.tenant.AfterBeginException;
 
 /** One call of a consumer method that is ready to be made. Used once. */
 public final class Invocation {
@@ -36,8 +38,18 @@ public final class Invocation {
         } catch (Throwable e) {
             // After a timeout or a nack, what the method throws is only a consequence.
             return Optional.of(invoker.redact(
-                    call.event().metadata(), call.outcome().failure().orElse(e)));
+                    call.event().metadata(),
+                    blameTenant(call.outcome().failure().orElse(e))));
         }
+    }
+
+    /** A transaction that cannot be prepared is like a tenant that cannot be entered. */
+    private static Throwable blameTenant(Throwable failure) {
+        return Causes.of(failure)
+                .filter(AfterBeginException.class::isInstance)
+                .findFirst()
+                .<Throwable>map(hook -> new TenantException(String.valueOf(hook.getMessage()), hook.getCause()))
+                .orElse(failure);
     }
 
     private boolean inRequest() throws Exception {

@@ -62,6 +62,9 @@ public class BatchTransactions {
     @Inject
     private Deliveries deliveries;
 
+    @Inject
+    private TenantHook hook;
+
     /** For CDI. */
     protected BatchTransactions() {}
 
@@ -167,6 +170,7 @@ public class BatchTransactions {
             }
             OrderPolicy policy = settings.order(consumer);
             Recipient current = Recipient.current(stores, consumer);
+            hook.prepare();
             List<Member> members = new ArrayList<>();
             for (Entry entry : events) {
                 ReceivedEvent event = Headers.read(entry.event()).orElse(null);
@@ -197,6 +201,7 @@ public class BatchTransactions {
                 }
             }
             connection.find(em);
+            hook.checkSession(consumer);
             context = BatchContext.begin(em);
             context.difference().ifPresent(this::noteDifference);
             return difference.isEmpty();

@@ -8,6 +8,7 @@ import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
+import jakarta.transaction.Transactional;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -67,7 +68,9 @@ public class EarExtension implements Extension {
     /** An application's own interceptor for {@code @Idempotent} stays as it is. */
     private static boolean hasOutboxBinding(AnnotatedType<?> type) {
         if (type.isAnnotationPresent(Interceptor.class)) {
-            return type.getJavaClass().getPackageName().equals(EarExtension.class.getPackageName());
+            // Those for @Transactional also serve beans that have no binding of the outbox.
+            return type.getJavaClass().getPackageName().equals(EarExtension.class.getPackageName())
+                    && !type.isAnnotationPresent(Transactional.class);
         }
         return Stream.concat(Stream.of(type), type.getMethods().stream())
                 .flatMap(each -> each.getAnnotations().stream())

@@ -61,7 +61,7 @@ public class TenantInterceptor {
         boolean activated = request.activate();
         try {
             Optional<Origin> other = transaction.exists() ? Optional.empty() : toEnter(call);
-            return other.isPresent() ? proceedAs(other.get(), call) : call.proceed();
+            return other.isPresent() ? proceedAs(other.get(), call) : TenantHook.consuming(call::proceed);
         } finally {
             if (activated) {
                 request.deactivate();
@@ -76,7 +76,7 @@ public class TenantInterceptor {
         try {
             return tenants.enter(origin, () -> {
                 entered.set(true);
-                return call.proceed();
+                return TenantHook.consuming(call::proceed);
             });
         } catch (RuntimeException e) {
             if (entered.get()) {

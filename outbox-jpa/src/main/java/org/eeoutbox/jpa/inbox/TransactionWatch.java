@@ -28,9 +28,11 @@ public class TransactionWatch implements Serializable {
 
     private final ThreadTransaction transaction;
     private final CallsWithoutInbox calls;
+    private final TenantHook hook;
 
     @Inject
-    TransactionWatch(ThreadTransaction transaction, CallsWithoutInbox calls) {
+    TransactionWatch(ThreadTransaction transaction, CallsWithoutInbox calls, TenantHook hook) {
+        this.hook = hook;
         this.calls = calls;
         this.transaction = transaction;
     }
@@ -47,6 +49,7 @@ public class TransactionWatch implements Serializable {
         transaction.onCommit(outcome.enterTransaction());
         boolean failed = false;
         try {
+            hook.prepare(); // An interceptor of the application may have begun the transaction.
             AbortPolicy policy =
                     outcome.abortPolicy().orElse(null); // A batch has none, and the inbox proves its commit.
             Object result = policy == null ? call.proceed() : calls.call(call.getMethod(), policy, call::proceed);

@@ -51,6 +51,9 @@ public class TransactionalInbox implements Inbox {
     @Inject
     private Deliveries deliveries;
 
+    @Inject
+    private TenantHook hook;
+
     private TransactionSynchronizationRegistry registry;
     private EntityManager em;
 
@@ -221,33 +224,38 @@ public class TransactionalInbox implements Inbox {
         Runnable leave = PayaraEnlistment.enter();
         try {
             registry.putResource(TransactionalInbox.class, true);
-            Receipt receipt = receive(delivery);
-            Arrival arrival = receipt.arrival();
-            report(delivery.event(), delivery.consumer(), arrival);
-            if (arrival.isDuplicate()) {
-                return Outcome.DUPLICATE;
-            }
-            enforceOrder(delivery.event(), delivery.consumer(), arrival);
-            CommitProof proof = proof(
-                    delivery.recipient(), delivery.consumer(), receipt.key(), settings.onAbort(delivery.consumer()));
-            delivery.work().run();
-            if (registry.getRollbackOnly()) {
-                throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
-                        + "' has marked its transaction for rollback without throwing, so event "
-                        + delivery.event().id()
-                        + " has had no effect and must be redelivered. Let exceptions propagate, or"
-                        + " do what may fail in a transaction of its own.");
-            }
-            proof.require();
-            registry.registerInterposedSynchronization(
-                    new Commit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
-            return Outcome.PROCESSED;
+            return hook.inInbox(() -> receiveAndCall(delivery));
         } catch (Throwable e) {
             rollBack(e);
             throw e;
         } finally {
             leave.run();
         }
+    }
+
+    private <E extends Exception> Outcome receiveAndCall(Delivery<E> delivery) throws E {
+        Receipt receipt = receive(delivery);
+        hook.checkSession(delivery.consumer());
+        Arrival arrival = receipt.arrival();
+        report(delivery.event(), delivery.consumer(), arrival);
+        if (arrival.isDuplicate()) {
+            return Outcome.DUPLICATE;
+        }
+        enforceOrder(delivery.event(), delivery.consumer(), arrival);
+        CommitProof proof =
+                proof(delivery.recipient(), delivery.consumer(), receipt.key(), settings.onAbort(delivery.consumer()));
+        delivery.work().run();
+        if (registry.getRollbackOnly()) {
+            throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
+                    + "' has marked its transaction for rollback without throwing, so event "
+                    + delivery.event().id()
+                    + " has had no effect and must be redelivered. Let exceptions propagate, or"
+                    + " do what may fail in a transaction of its own.");
+        }
+        proof.require();
+        registry.registerInterposedSynchronization(
+                new Commit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
+        return Outcome.PROCESSED;
     }
 
     /** Whether the thread's transaction has been through the inbox, which then proves its commit. */
