@@ -17,15 +17,31 @@ import org.eeoutbox.lab.Postgres;
 /** The databases of one deployment. Reads invoices wherever a tenant's can be, the resolver's default included. */
 record Databases(Postgres server, Style style) {
     static final String SHARED = "shop";
+
+    /** The name and the password of a user to whom row-level security applies. */
+    static final String RESTRICTED_USER = "shop";
+
     static final List<String> TENANTS = List.of("acme", "fallback", "globex", "hooli", "initech", "umbrella");
 
     private static final String INVOICE = "CREATE TABLE %s.invoice (id text PRIMARY KEY, tenant text, orderid bigint,"
             + " total numeric, number serial, tx bigint DEFAULT txid_current())";
 
+    private static final String ROW_SECURITY = """
+            DROP ROLE IF EXISTS %1$s;
+            CREATE ROLE %1$s LOGIN PASSWORD '%1$s';
+            GRANT ALL ON SCHEMA public TO %1$s;
+            CREATE TABLE prepared (tx bigint, tenant text);
+            GRANT INSERT ON prepared TO %1$s;
+            """;
+
     /** Also ends the connections of the server's pools, with whatever state an earlier deployment has left in them. */
     void recreate() {
         recreate(SHARED);
         execute(SHARED, INVOICE.formatted("public"));
+        if (style == Style.ROW_SECURITY) {
+            execute(SHARED, ROW_SECURITY.formatted(RESTRICTED_USER));
+            Pages.blocks("tenants/row-security.md", "sql").forEach(script -> execute(SHARED, script));
+        }
         for (String tenant : TENANTS) {
             if (style == Style.SCHEMA) {
                 execute(SHARED, "CREATE SCHEMA " + tenant + "; " + INVOICE.formatted(tenant));

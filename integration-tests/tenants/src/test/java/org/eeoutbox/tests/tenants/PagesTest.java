@@ -19,6 +19,8 @@ class PagesTest {
             tenants/column.md   | TenantResolver Invoice TenantListener MultitenantInvoice
             tenants/schema.md   | TenantSchemas
             tenants/database.md | DatabaseTenants TenantDatabases
+            tenants/timers.md   | BillingTimer PartnerTenants
+            tenants/row-security.md | SecuredTenants Account Accounts
             """)
     void aPageShowsItsClassesWithTheirImports(String page, String classes) {
         assertThat(Pages.blocks(page, "java"))

@@ -20,6 +20,11 @@ final class PayaraServer extends Server {
                 .jdbcResource(JdbcResource.of(dataSource(), postgres)
                         .with("URL", Databases.url(postgres, Databases.SHARED))
                         .validating())
+                .jdbcResource(JdbcResource.of(restrictedDataSource(), postgres)
+                        .with("URL", Databases.url(postgres, Databases.SHARED))
+                        .with("user", Databases.RESTRICTED_USER)
+                        .with("password", Databases.RESTRICTED_USER)
+                        .validating())
                 .start();
     }
 

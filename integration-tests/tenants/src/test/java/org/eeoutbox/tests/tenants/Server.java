@@ -26,6 +26,11 @@ abstract class Server implements AutoCloseable {
     /** The JNDI name of the shared database. */
     abstract String dataSource();
 
+    /** The JNDI name of the same database as {@link Databases#RESTRICTED_USER}. */
+    String restrictedDataSource() {
+        return dataSource() + "-restricted";
+    }
+
     abstract void deploy(Path war) throws IOException;
 
     abstract void undeploy(Path war) throws IOException;

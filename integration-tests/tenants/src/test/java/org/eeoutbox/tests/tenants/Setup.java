@@ -7,15 +7,19 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.examples.tenants.OrderPlaced;
+import org.eeoutbox.examples.tenants.PartnerTenants;
 import org.eeoutbox.examples.tenants.TenantContext;
 import org.eeoutbox.examples.tenants.TenantResolver;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.tenants.app.Actions;
+import org.eeoutbox.tests.tenants.app.Clock;
 import org.eeoutbox.tests.tenants.app.Consumers;
 import org.eeoutbox.tests.tenants.app.DefaultingResolver;
+import org.eeoutbox.tests.tenants.app.DerivingTenants;
 import org.eeoutbox.tests.tenants.app.OrderImported;
 import org.eeoutbox.tests.tenants.app.PaymentOverdue;
 import org.eeoutbox.tests.tenants.app.Remote;
+import org.eeoutbox.tests.tenants.app.Timers;
 
 /** What an application is made of. Without options it delivers locally, has the bean, and its resolver has a default. */
 record Setup(Style style, Set<Option> options) {
@@ -23,7 +27,8 @@ record Setup(Style style, Set<Option> options) {
     enum Option {
         KAFKA,
         NO_BEAN,
-        NO_DEFAULT_TENANT
+        NO_DEFAULT_TENANT,
+        TIMERS
     }
 
     private static final String UNIT = """
@@ -31,7 +36,7 @@ record Setup(Style style, Set<Option> options) {
               <persistence-unit name="shop">
                 <jta-data-source>%s</jta-data-source>
                 <mapping-file>META-INF/outbox-orm.xml</mapping-file>
-                <properties>%s</properties>
+                %s
               </persistence-unit>
             </persistence>
             """;
@@ -47,6 +52,14 @@ record Setup(Style style, Set<Option> options) {
             outbox.inbox.billing.order=reject
             outbox.consumer.imports.batch-size=20
             outbox.consumer.imports.slow-after=1min
+            """;
+
+    private static final String ROW_SECURITY = """
+            tests.data-source=%s
+            outbox.consumer.batched.batch-size=20
+            outbox.consumer.batched.slow-after=1min
+            outbox.consumer.transactional.on-failure=skip
+            outbox.consumer.transactional.attempts.max=1
             """;
 
     private static final String KAFKA = """
@@ -66,12 +79,23 @@ record Setup(Style style, Set<Option> options) {
     Path assemble(String name, Server server) throws IOException {
         War war = War.create(Path.of("target/applications", name + ".war"))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
-                .withResource("META-INF/persistence.xml", UNIT.formatted(server.dataSource(), unitProperties()))
+                .withResource("META-INF/persistence.xml", UNIT.formatted(dataSource(server), unitSettings()))
                 .withResource("META-INF/microprofile-config.properties", settings(name, server));
         for (Class<?> type : classes()) {
             war.withClass(type);
         }
         return war.path();
+    }
+
+    private String dataSource(Server server) {
+        return style == Style.ROW_SECURITY ? server.restrictedDataSource() : server.dataSource();
+    }
+
+    /** The page on row-level security has an element of the unit, and the others have properties. */
+    private String unitSettings() {
+        return style == Style.ROW_SECURITY
+                ? style.unitProperties()
+                : "<properties>" + unitProperties() + "</properties>";
     }
 
     private String unitProperties() {
@@ -83,6 +107,9 @@ record Setup(Style style, Set<Option> options) {
     private String settings(String name, Server server) {
         StringBuilder settings = new StringBuilder(SETTINGS + style.settings());
         settings.append("tests.entity=").append(style.entity().getName()).append('\n');
+        if (style == Style.ROW_SECURITY) {
+            settings.append(ROW_SECURITY.formatted(dataSource(server)));
+        }
         if (options.contains(Option.KAFKA)) {
             for (String channel : List.of("orders", "imports")) {
                 String topic = name + "." + channel;
@@ -104,11 +131,15 @@ record Setup(Style style, Set<Option> options) {
                 Remote.class,
                 style.entity()));
         classes.addAll(style.providerClasses());
-        if (style != Style.ECLIPSELINK_COLUMN) {
+        if (style != Style.ECLIPSELINK_COLUMN && style != Style.ROW_SECURITY) {
             classes.addAll(List.of(TenantResolver.class, DefaultingResolver.class));
         }
         if (!options.contains(Option.NO_BEAN)) {
             classes.addAll(style.beans());
+        }
+        if (options.contains(Option.TIMERS)) {
+            classes.addAll(List.of(Timers.class, Clock.class));
+            classes.replaceAll(type -> type == DerivingTenants.class ? PartnerTenants.class : type);
         }
         return classes;
     }

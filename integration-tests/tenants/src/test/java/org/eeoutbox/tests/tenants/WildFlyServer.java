@@ -26,9 +26,18 @@ final class WildFlyServer extends Server {
     private final ServerProcess process;
 
     WildFlyServer(Path directory) throws IOException {
-        WildFly server = WildFly.in(directory)
-                .cli(SETUP.formatted(postgres.product().driverJar()))
-                .cli(addDataSource(Databases.SHARED, dataSource()));
+        this(WildFly.in(directory));
+    }
+
+    WildFlyServer(WildFly server) throws IOException {
+        server.cli(SETUP.formatted(postgres.product().driverJar()))
+                .cli(addDataSource(Databases.SHARED, dataSource()))
+                .cli(DATA_SOURCE.formatted(
+                        "restricted",
+                        restrictedDataSource(),
+                        Databases.url(postgres, Databases.SHARED),
+                        Databases.RESTRICTED_USER,
+                        Databases.RESTRICTED_USER));
         Databases.TENANTS.forEach(tenant -> server.cli(addDataSource(tenant, "java:/jdbc/tenants/" + tenant)));
         process = server.start();
     }

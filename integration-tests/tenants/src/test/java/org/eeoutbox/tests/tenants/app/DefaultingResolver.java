@@ -9,4 +9,9 @@ public class DefaultingResolver extends TenantResolver {
     public String resolveCurrentTenantIdentifier() {
         return TenantContext.get().orElse("fallback");
     }
+
+    @Override
+    public boolean isRoot(String tenant) {
+        return tenant.equals("root");
+    }
 }
