@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.testing.junit</automatic.module.name>
     <agroal.version>2.8</agroal.version>
     <javadoc.lint>all</javadoc.lint>
-    <it.smoke>*IT</it.smoke>
+    <it.smoke>*IT, !WrongStoreIT</it.smoke>
   </properties>
 
   <dependencyManagement>

@@ -110,13 +110,16 @@ public record EventInfo(
 
     /**
      * Distinguishes an error from a progress report. While an event waits for a slow call to end, or for a deployment that
-     * knows its type, {@link #failure} has the kind {@code running} or {@code unknown-type} and describes that.
+     * knows its type, {@link #failure} has the kind {@code running} or {@code unknown-type} and describes that. The kind
+     * {@code wrong-store} is no error either: the event's tenant has another store.
      *
      * @return whether {@link #failure} is present and describes an error
      */
     public boolean hasFailed() {
         return failure.filter(last -> waiting.isEmpty()
-                        || !(last.kind().equals("running") || last.kind().equals("unknown-type")))
+                        || !(last.kind().equals("running")
+                                || last.kind().equals("unknown-type")
+                                || last.kind().equals("wrong-store")))
                 .isPresent();
     }
 

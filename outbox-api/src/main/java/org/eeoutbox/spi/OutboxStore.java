@@ -173,6 +173,9 @@ public interface OutboxStore {
         /** The kind of an event that has not failed, but waits for a deployment that knows its type. */
         public static final String UNKNOWN_TYPE = "unknown-type";
 
+        /** The kind of an event that is not published, because its tenant has another store. That counts as no attempt. */
+        public static final String WRONG_STORE = "wrong-store";
+
         /** The kind of an event whose consumer has asked to be called again later. That counts as no attempt. */
         public static final String RETRY_AFTER = "retry-after";
     }

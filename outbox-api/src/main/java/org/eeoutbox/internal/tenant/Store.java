@@ -53,6 +53,16 @@ public interface Store {
     void check();
 
     /**
+     * Whether two stores are known to be one set of tables under two names. Does not reach a database.
+     *
+     * @param other any store
+     * @return false if that is not known
+     */
+    default boolean hasTablesOf(Store other) {
+        return equals(other);
+    }
+
+    /**
      * Whether the data source supplies a working connection to a database that is not read-only. May block.
      *
      * @return the result of one probe

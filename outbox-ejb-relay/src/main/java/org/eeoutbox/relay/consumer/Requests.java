@@ -16,7 +16,7 @@ import org.eeoutbox.internal.tenant.TenantCall.Work;
 import org.jspecify.annotations.Nullable;
 
 /** Provides CDI's request context on threads that have none. Thread-safe. */
-final class Requests {
+public final class Requests {
 
     private final Instance<RequestContextController> controllers;
     private final BeanManager beanManager;
@@ -26,13 +26,13 @@ final class Requests {
 
     private volatile @Nullable List<Bean<?>> scoped;
 
-    Requests(Instance<Object> beans) {
+    public Requests(Instance<Object> beans) {
         this.controllers = beans.select(RequestContextController.class);
         this.beanManager = beans.select(BeanManager.class).get();
     }
 
     /** Uses the thread's request if it has one, and otherwise a new one. */
-    <T, E extends Exception> T within(Work<T, E> work) throws E {
+    public <T, E extends Exception> T within(Work<T, E> work) throws E {
         try (Request request = open()) {
             request.activate();
             return work.run();

@@ -28,6 +28,7 @@ import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.ConsumerRuntime;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.delivery.OwnTenants;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.relay.stores.StoreRelay;
@@ -180,7 +181,8 @@ public abstract class RelayTimer {
                         store,
                         backlog.isResolvable() ? backlog.get() : any -> Map.of(),
                         delivery.map(engine -> engine.publisher(brokers)).orElse(brokers)),
-                each -> delivery.map(engine -> engine.publisher(brokers, each)).orElse(brokers),
+                each -> OwnTenants.only(
+                        delivery.map(engine -> engine.publisher(brokers, each)).orElse(brokers), each, beans),
                 each -> delivery.ifPresent(engine -> engine.forget(each)),
                 figures -> watch.over(figures, channels, settings, threads),
                 settings.throttle());

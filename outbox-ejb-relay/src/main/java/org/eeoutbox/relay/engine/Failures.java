@@ -18,7 +18,8 @@ final class Failures {
     static final String NOT_ROLLED_OUT = "not-rolled-out";
 
     /** Listeners would take such a postponement, which counts no attempt, for an unavailable destination. */
-    private static final Set<String> NO_ERRORS = Set.of(NOT_ROLLED_OUT, Failed.UNKNOWN_TYPE, Failed.RETRY_AFTER);
+    private static final Set<String> NO_ERRORS =
+            Set.of(NOT_ROLLED_OUT, Failed.UNKNOWN_TYPE, Failed.WRONG_STORE, Failed.RETRY_AFTER);
 
     private static final Duration LOOK_AGAIN_FOR_NEWER = Duration.ofMinutes(1);
 

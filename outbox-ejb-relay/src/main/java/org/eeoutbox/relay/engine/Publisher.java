@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.OutboxEvent;
 
@@ -38,6 +39,14 @@ public interface Publisher {
     default List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
         throw new UnsupportedOperationException("This publisher does not pipeline.");
     }
+
+    /** Why an event does not belong in this publisher's store, if it does not. It is then kept. May block. */
+    default Optional<String> whyWrongStore(OutboxEvent event) {
+        return Optional.empty();
+    }
+
+    /** No other store's relay has taken {@linkplain #whyWrongStore such an event} for some seconds. */
+    default void keptInWrongStore(OutboxEvent event, String reason) {}
 
     /** Lets the publisher inspect its clients. Called with each of the default store's {@link Relay#heartbeat}s. */
     default void heartbeat() {}

@@ -104,7 +104,9 @@ final class Sender {
                 return true;
             }
         }
-        if (event.fault().isPresent() || destination.whyUnknown(event.event()).isEmpty()) {
+        if (event.fault().isPresent()
+                || (relay.publisher().whyWrongStore(event.event()).isEmpty()
+                        && destination.whyUnknown(event.event()).isEmpty())) {
             return false;
         }
         unknown.put(Chain.of(event), event);
@@ -112,11 +114,18 @@ final class Sender {
     }
 
     private void postponeUnknown(Batch batch, Claimed event, Duration delay) {
-        String reason = destination.whyUnknown(event.event()).orElse("");
-        destination.unclaimed(event.event(), reason);
+        Optional<String> wrongStore = relay.publisher().whyWrongStore(event.event());
+        String reason =
+                wrongStore.or(() -> destination.whyUnknown(event.event())).orElse("");
+        if (wrongStore.isPresent()) {
+            relay.publisher().keptInWrongStore(event.event(), reason);
+        } else {
+            destination.unclaimed(event.event(), reason);
+        }
+        String kind = wrongStore.isPresent() ? Failed.WRONG_STORE : Failed.UNKNOWN_TYPE;
         batch.postponeSkipped(
                 new Send(event, batch, mailbox, clock),
-                new Failed(event, false, Failed.UNKNOWN_TYPE, reason, Optional.of(delay), true));
+                new Failed(event, false, kind, reason, Optional.of(delay), true));
     }
 
     /** Sends many events of each chain at once if the channel pipelines. Otherwise each follows its predecessor's ack. */

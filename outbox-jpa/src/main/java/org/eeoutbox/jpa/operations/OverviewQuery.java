@@ -130,8 +130,11 @@ record OverviewQuery(Sql sql, Instant now) {
         Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
         String notes = note("Events in slow calls", kinds.get(Failed.RUNNING))
                 + note("Events waiting at their consumer's request", kinds.get(Failed.RETRY_AFTER))
-                + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE));
-        return quarantined.value() + blocked.value() > 0 || kinds.containsKey(Failed.UNKNOWN_TYPE)
+                + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE))
+                + note("Events whose tenant has another store, or no known one", kinds.get(Failed.WRONG_STORE));
+        return quarantined.value() + blocked.value() > 0
+                        || kinds.containsKey(Failed.UNKNOWN_TYPE)
+                        || kinds.containsKey(Failed.WRONG_STORE)
                 ? new Verdict(
                         State.DEGRADED,
                         "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + "." + notes)

@@ -93,13 +93,13 @@ enum Place {
         return new Row(info, row.getInt(10), row.getLong(11));
     }
 
-    /** An unknown type and a consumer's request are stored as a retry, which relays of earlier releases understand. */
+    /** An unknown type, a wrong store and a consumer's request are stored as a retry, which relays of earlier releases understand. */
     private static String reason(ResultSet row) throws SQLException {
         String reason = row.getString(16);
         String kind = row.getString(14);
-        return reason.equals(Waiting.RETRY) && (Failed.UNKNOWN_TYPE.equals(kind) || Failed.RETRY_AFTER.equals(kind))
-                ? kind
-                : reason;
+        boolean ownReason =
+                Failed.UNKNOWN_TYPE.equals(kind) || Failed.WRONG_STORE.equals(kind) || Failed.RETRY_AFTER.equals(kind);
+        return reason.equals(Waiting.RETRY) && ownReason ? kind : reason;
     }
 
     private Optional<EventInfo.Failure> failure(ResultSet row) throws SQLException {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.jpa.operations.OperatedStore;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
@@ -144,9 +145,9 @@ public class JdbcStore implements OperatedStore {
     /** A tenant's connection has led to other tables, which may be because the store's data source was replaced. */
     public void suspectMove() {}
 
-    /** Whether both stores are known to have the same tables. Does not reach a database. */
-    public final boolean hasTablesOf(JdbcStore other) {
-        return equals(other) || schema.isKnownToBe(other.schema);
+    @Override
+    public final boolean hasTablesOf(Store other) {
+        return equals(other) || (other instanceof JdbcStore jdbc && schema.isKnownToBe(jdbc.schema));
     }
 
     @Override

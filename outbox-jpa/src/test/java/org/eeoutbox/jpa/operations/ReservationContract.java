@@ -227,6 +227,20 @@ abstract class ReservationContract {
         assertThat(operations.discard(id(event), WHY).done()).isTrue();
     }
 
+    @Test
+    void anEventInTheWrongStoreShowsInTheStatus() throws SQLException {
+        tables.pending(Event.of("a", 1));
+        Claim claim = relay().claim(SHARD, LIMITS).orElseThrow();
+        Claimed event = claim.events().get(0);
+        claim.settle(new Outcome(
+                List.of(), List.of(new Failed(event, false, Failed.WRONG_STORE, "why", Optional.of(TERM), true))));
+
+        assertThat(info(event).waiting().orElseThrow().reason()).isEqualTo("wrong-store");
+        assertThat(status().state()).hasToString("DEGRADED");
+        assertThat(status().reason()).endsWith("has another store, or no known one: 1.");
+        assertThat(operations.discard(id(event), WHY).done()).isTrue();
+    }
+
     /** Ends a claim during the call. An ordered event gets a successor. */
     Claimed reserved(Start start) throws SQLException {
         switch (start) {

@@ -25,6 +25,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.delivery.OwnTenants;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -66,7 +67,11 @@ final class Nodes implements AutoCloseable {
         /** Starts the relay of a listed store. */
         void serve(Store store) {
             store.check();
-            listed.put(store, start(store.outbox(), engine.publisher(channels.publisher(beans), store)));
+            listed.put(
+                    store,
+                    start(
+                            store.outbox(),
+                            OwnTenants.only(engine.publisher(channels.publisher(beans), store), store, beans)));
         }
 
         /** Polls the listed stores once. The timer does not, since one of them may hang. */

@@ -70,6 +70,15 @@ public final class TenantShop {
 
     static final Map<String, DataSource> STORES = new ConcurrentHashMap<>();
 
+    /** The stores of tenants that are not where their names say. */
+    static final Map<String, String> MOVED = new ConcurrentHashMap<>();
+
+    /** The tenants that are retired. */
+    static final Set<String> LEFT = ConcurrentHashMap.newKeySet();
+
+    /** The tenants for which {@code storeOf} throws. */
+    static final Set<String> UNREADABLE = ConcurrentHashMap.newKeySet();
+
     /** The effects that fail. */
     static final Set<String> POISON = ConcurrentHashMap.newKeySet();
 
@@ -85,9 +94,10 @@ public final class TenantShop {
     private TenantShop() {}
 
     static void reset() {
-        List.of(KNOWN, POISON, TRIED, ASKED).forEach(Collection::clear);
+        List.of(KNOWN, LEFT, UNREADABLE, POISON, TRIED, ASKED).forEach(Collection::clear);
         CUSTOMERS.clear();
         STORES.clear();
+        MOVED.clear();
         KNOWN.addAll(List.of("acme", "globex"));
         CUSTOMERS.putAll(Map.of("A", "acme", "G", "globex"));
         runner = Runnable::run;
@@ -130,7 +140,7 @@ public final class TenantShop {
     }
 
     private static String storeName(String tenant) {
-        return tenant.replaceFirst("-.*", "");
+        return MOVED.getOrDefault(tenant, tenant.replaceFirst("-.*", ""));
     }
 
     private static String json(String name) {
@@ -176,6 +186,11 @@ public final class TenantShop {
         }
 
         @Override
+        public boolean isRetired(String tenant) {
+            return LEFT.contains(tenant);
+        }
+
+        @Override
         public void runAs(String tenant, Runnable call) {
             String before = login.tenant();
             login.set(tenant);
@@ -203,6 +218,9 @@ public final class TenantShop {
         /** A tenant "acme-1" is in the store "acme". */
         @Override
         public Optional<String> storeOf(String tenant) {
+            if (UNREADABLE.contains(tenant)) {
+                throw new IllegalStateException("The catalogue is down.");
+            }
             return tenant.contains("-") ? Optional.of(storeName(tenant)) : Optional.empty();
         }
     }

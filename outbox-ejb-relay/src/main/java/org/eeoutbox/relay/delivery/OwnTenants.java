@@ -1,0 +1,155 @@
+package org.eeoutbox.relay.delivery;
+
+import jakarta.enterprise.inject.Instance;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.relay.consumer.Requests;
+import org.eeoutbox.relay.delivery.local.LocalDestination;
+import org.eeoutbox.relay.delivery.park.ParkedCopy;
+import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a listed store publish only the events of its own tenants. A copy of a database has the original's events, which would
+ * otherwise reach brokers and run as the original's tenant, even after the original has cancelled them. The default store
+ * needs no such check, since it holds events of any tenant by design. Thread-safe.
+ */
+public final class OwnTenants implements Publisher {
+
+    private static final LogMessage KEPT = () -> new LogMessage.Definition(
+            "org.eeoutbox.relay", 360, Level.WARNING, "Event %s of channel '%s' is kept and not published. %s");
+
+    private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final int MAX_TENANTS = 100_000;
+
+    /** What the application has said about a tenant, and when. */
+    private record Answer(Optional<String> whyNotHere, boolean retired, long at) {}
+
+    private final Publisher publisher;
+    private final Store store;
+    private final Stores stores;
+    private final Requests requests;
+    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+
+    private OwnTenants(Publisher publisher, Store store, Instance<Object> beans) {
+        this.publisher = publisher;
+        this.store = store;
+        this.stores = beans.select(Stores.class).get();
+        this.requests = new Requests(beans);
+    }
+
+    /** Adds the check to a store's publisher. Does not block. */
+    public static Publisher only(Publisher publisher, Store store, Instance<Object> beans) {
+        return store.name().equals(Tenants.DEFAULT_STORE) ? publisher : new OwnTenants(publisher, store, beans);
+    }
+
+    @Override
+    public Optional<String> whyWrongStore(OutboxEvent event) {
+        return TenantNames.of(event.message())
+                .or(() -> ParkedCopy.tenant(event.message()))
+                .map(this::answerFor)
+                .filter(answer -> !isDropped(event, answer))
+                .flatMap(Answer::whyNotHere);
+    }
+
+    /** A retired tenant needs no store. Its events for consumers go on to their delivery, which drops them. */
+    private boolean isDropped(OutboxEvent event, Answer answer) {
+        return answer.retired() && destination(event.channel()) instanceof LocalDestination;
+    }
+
+    private Answer answerFor(String tenant) {
+        Answer last = answers.get(tenant);
+        if (last != null && System.nanoTime() - last.at() < MAX_AGE_NANOS) {
+            return last;
+        }
+        if (answers.size() >= MAX_TENANTS) {
+            answers.clear();
+        }
+        // Its delivery reports an invalid name, which the application's bean must not be given.
+        Optional<String> whyNotHere = TenantNames.whyInvalid(tenant).isPresent() ? Optional.empty() : ask(tenant, last);
+        Answer answer = new Answer(whyNotHere, whyNotHere.isPresent() && isRetired(tenant), System.nanoTime());
+        answers.put(tenant, answer);
+        return answer;
+    }
+
+    /** While the application cannot answer, its last answer stays in force. */
+    private Optional<String> ask(String tenant, @Nullable Answer last) {
+        String here = "It is in the store '" + store.name() + "', but ";
+        try {
+            Store own = requests.within(() -> stores.of(tenant));
+            return own.name().equals(store.name()) || own.hasTablesOf(store)
+                    ? Optional.empty()
+                    : Optional.of(here + "its tenant '" + tenant + "' has the store '" + own.name() + "'." + fix());
+        } catch (OutboxConfigurationException e) {
+            return Optional.of(here + "the store of its tenant '" + tenant + "' is not listed." + fix());
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            return last != null
+                    ? last.whyNotHere()
+                    : Optional.of(here + "Tenants.storeOf has failed for its tenant '" + tenant + "': " + e);
+        }
+    }
+
+    private boolean isRetired(String tenant) {
+        try {
+            return requests.within(() -> stores.tenants().orElseThrow().isRetired(tenant));
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            return false; // Its events stay, and are reported.
+        }
+    }
+
+    private static String fix() {
+        return " If this database is a copy, erase that tenant in it (outboxctl erase-tenant). Otherwise correct"
+                + " Tenants.storeOf, or move the tenant's rows to its store.";
+    }
+
+    @Override
+    public void keptInWrongStore(OutboxEvent event, String reason) {
+        KEPT.limited(limiter, "", null, event.id(), event.channel(), Log.oneLine(reason));
+    }
+
+    @Override
+    public CompletionStage<Void> publish(OutboxEvent event) {
+        return publisher.publish(event);
+    }
+
+    @Override
+    public CompletionStage<Void> replay(OutboxEvent event) {
+        return publisher.replay(event);
+    }
+
+    @Override
+    public boolean pipelines(String channel) {
+        return publisher.pipelines(channel);
+    }
+
+    @Override
+    public List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
+        return publisher.publishAll(events);
+    }
+
+    @Override
+    public void heartbeat() {
+        publisher.heartbeat();
+    }
+
+    @Override
+    public Destination destination(String channel) {
+        return publisher.destination(channel);
+    }
+}
