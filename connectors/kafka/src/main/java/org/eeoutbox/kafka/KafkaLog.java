@@ -28,7 +28,12 @@ enum KafkaLog implements LogMessage {
             Level.WARNING,
             "Channel '%s' was at offset %d of %s, which Kafka no longer has because the log was truncated or replaced. It goes"
                     + " on at offset %d."),
-    WITHOUT_GROUP(530, Level.INFO, "Channel '%s' is in no Kafka group, and consumes all partitions: %s.");
+    WITHOUT_GROUP(530, Level.INFO, "Channel '%s' is in no Kafka group, and consumes all partitions: %s."),
+    NEVER_A_RECORD(
+            531,
+            Level.WARNING,
+            "Channel '%s' has waited for %d minutes on partitions of the topic '%s' that have never had a record. If you expect"
+                    + " records, check the name: by default, Kafka creates the topic that a consumer asks for.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

@@ -53,6 +53,7 @@ final class ReceiverState {
     private final StatusReporter status;
     private final LongSupplier clock;
     private final LogLimiter limiter;
+    private final EmptyTopics emptyTopics;
     private final Map<TopicPartition, Blockage> blockages = new ConcurrentHashMap<>();
     private @Nullable Survey survey;
     private long answeredAt;
@@ -64,6 +65,7 @@ final class ReceiverState {
         this.status = status;
         this.clock = clock;
         this.limiter = new LogLimiter(clock);
+        this.emptyTopics = new EmptyTopics(settings);
     }
 
     /** A new consumer has no evidence. */
@@ -80,6 +82,7 @@ final class ReceiverState {
             answeredAt = next.startedAt();
         }
         survey = next;
+        emptyTopics.surveyed(next, partitions.ids());
     }
 
     /** Lasts until the record is finished, or the partition has moved. */
@@ -138,7 +141,7 @@ final class ReceiverState {
         boolean unmatched = count == 0 && survey != null && survey.topics().isEmpty();
         return unmatched
                 ? text + ", since no topic matches '" + settings.topics().get(0) + "'"
-                : text;
+                : text + (count == 0 ? "" : emptyTopics.remark());
     }
 
     private Optional<Problem> missingTopics() {

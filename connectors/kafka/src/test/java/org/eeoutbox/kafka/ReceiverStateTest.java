@@ -6,8 +6,11 @@ import static org.eeoutbox.kafka.ScriptedMember.SECOND;
 import static org.eeoutbox.kafka.ScriptedMember.TOPIC;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.logging.Logger;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
@@ -69,6 +72,32 @@ class ReceiverStateTest {
         member.pass(3);
 
         assertThat(after(missing()).detail()).startsWith("The topic 'orders' does not exist.");
+    }
+
+    @Test
+    void aTopicThatKafkaHasCreatedForAMisspeltNameIsNamedAndWarnedOfOnce() {
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.kafka");
+        logger.setFilter(line -> warnings.add(line.getMessage()));
+        try {
+            IncomingStatus status = after(endingAt(0));
+            assertThat(status.state()).isEqualTo(State.RECEIVING);
+            assertThat(status.detail()).endsWith("no record was ever written to this node's part of 'orders'");
+            assertThat(warnings).isEmpty();
+
+            member.pass(300);
+            after(endingAt(0));
+            after(endingAt(0));
+
+            assertThat(warnings).singleElement().asString().contains("OUTBOX-531", "the topic 'orders'");
+            assertThat(after(endingAt(1)).detail()).isEqualTo("consumes 2 partitions");
+        } finally {
+            logger.setFilter(null);
+        }
+    }
+
+    private Survey endingAt(long endOfSecond) {
+        return member.survey(TOPIC).withEnds(Map.of(FIRST, 0L, SECOND, endOfSecond));
     }
 
     private Survey missing() {

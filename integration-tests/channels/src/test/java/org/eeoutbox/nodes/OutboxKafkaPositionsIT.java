@@ -202,8 +202,12 @@ class OutboxKafkaPositionsIT {
         awaitState(node, State.NOT_RECEIVING);
         assertThat(status(node).detail()).startsWith("The topic '" + misspelt + "' does not exist.");
         BROKER.createTopic(misspelt, 1);
-        eventually().until(() -> status(node).detail().equals("consumes 1 partition"));
+        eventually().until(() -> status(node).detail().equals(oneEmptyPartitionOf(misspelt)));
         assertThat(status(node).state()).isEqualTo(State.RECEIVING);
+    }
+
+    private static String oneEmptyPartitionOf(String topic) {
+        return "consumes 1 partition; no record was ever written to this node's part of '" + topic + "'";
     }
 
     @ParameterizedTest
@@ -220,8 +224,8 @@ class OutboxKafkaPositionsIT {
                         .extracting(node ->
                                 status(node).state() + " " + status(node).detail())
                         .containsExactlyInAnyOrder(
-                                "RECEIVING consumes 1 partition",
-                                "RECEIVING consumes 1 partition",
+                                "RECEIVING " + oneEmptyPartitionOf(kafka.topic),
+                                "RECEIVING " + oneEmptyPartitionOf(kafka.topic),
                                 "RECEIVING consumes 0 partitions"));
     }
 
@@ -357,8 +361,8 @@ class OutboxKafkaPositionsIT {
         List<Node> nodes = List.of(kafka.start(effects::add), kafka.start(effects::add));
 
         eventually()
-                .until(() ->
-                        nodes.stream().allMatch(node -> status(node).detail().equals("consumes 1 partition")));
+                .until(() -> nodes.stream()
+                        .allMatch(node -> status(node).detail().equals(oneEmptyPartitionOf(kafka.topic))));
         assertThat(log.withId(204)).hasSize(2).allMatch(line -> line.contains("each sees only a part of the topic"));
     }
 
