@@ -113,15 +113,17 @@ final class Positions {
         }
     }
 
-    /** All records of a recreated topic are new, whatever the policy says. */
+    /** All records of a recreated topic are new, whatever the policy says, and those of an added partition are the latest. */
     private boolean fromBeginning(TopicPartition id) {
-        return policy.equals("earliest") || channel.topics().wasRecreated(id.topic());
+        return policy.equals("earliest")
+                || channel.topics().wasRecreated(id.topic())
+                || (policy.equals("latest") && channel.topics().wasAdded(id));
     }
 
     /** Returns the partitions whose positions belong to a deleted topic. */
     List<TopicPartition> apply(Survey survey) {
         TopicIds topics = channel.topics();
-        survey.topics().forEach((name, topic) -> topics.saw(name, topic.id()));
+        topics.saw(survey);
         List<TopicPartition> outdated = new ArrayList<>();
         for (Partition partition : channel.partitions().all()) {
             TopicPartition id = partition.id();

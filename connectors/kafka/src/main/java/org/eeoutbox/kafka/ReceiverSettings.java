@@ -163,9 +163,8 @@ final class ReceiverSettings extends AttributeReader {
         // The client decompresses all records of a poll before the connector can count their bytes.
         all.put("max.poll.records", "100");
         all.put("fetch.max.bytes", Long.toString(Partitions.POLL_BYTES));
-        if (pattern != null) {
-            all.put("metadata.max.age.ms", "5000");
-        }
+        // By default it takes five minutes to find a new partition, or a pattern's new topic.
+        all.put("metadata.max.age.ms", "5000");
         all.put(OFFSET_RESET, group().isPresent() ? "latest" : "earliest");
         if (text("group.protocol").orElse("classic").equalsIgnoreCase("classic")) {
             // Partitions that stay keep their work. Clients with Kafka's default assignors can share the group.

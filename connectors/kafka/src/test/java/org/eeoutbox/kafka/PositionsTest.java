@@ -8,6 +8,7 @@ import static org.eeoutbox.kafka.ScriptedMember.SUCCESSOR;
 import static org.eeoutbox.kafka.ScriptedMember.TOPIC;
 
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -52,6 +53,23 @@ class PositionsTest {
 
         assertThat(member.first().committable()).hasValue(next);
         assertThat(member.status.current().lost()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 40", "1, 40", "2, 50"})
+    void latestReadsAllOfAPartitionThatWasAddedAfterTheStart(int partitionsAtTheStart, long next) {
+        ScriptedMember member = member("latest");
+        Map<String, Survey.Topic> topics = partitionsAtTheStart == 0
+                ? Map.of()
+                : Map.of("orders", new Survey.Topic(TOPIC, partitionsAtTheStart, Map.of()));
+        member.apply(new Survey(member.now, topics, Set.of(), Map.of(), null));
+
+        member.positions.reset(new NoOffsetForPartitionException(SECOND));
+        member.pass(1);
+        member.apply(member.survey(TOPIC, FIRST, SECOND));
+        member.positions.update();
+
+        assertThat(member.partitions.get(SECOND).committable()).hasValue(next);
     }
 
     @Test

@@ -305,6 +305,29 @@ class OutboxKafkaPositionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    void latestGetsTheFirstRecordsOfALateTopicAndOfAnAddedPartition(String protocol) throws Exception {
+        kafka.useProtocol(protocol);
+        kafka.set("auto.offset.reset", "latest");
+        kafka.admin.deleteTopics(List.of(kafka.topic)).all().get();
+        eventually().until(() -> !kafka.admin.listTopics().names().get().contains(kafka.topic));
+        awaitState(kafka.start(effects::add), State.NOT_RECEIVING);
+
+        try (var producer = kafka.producer(Map.of())) {
+            BROKER.createTopic(kafka.topic, 1);
+            producer.send(kafka.record(0, new Step("a", 1), 0)).get();
+            eventually().untilAsserted(() -> assertThat(effects).containsExactly(new Step("a", 1)));
+            kafka.admin
+                    .createPartitions(Map.of(kafka.topic, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+            producer.send(kafka.record(1, new Step("b", 1), 0)).get();
+        }
+
+        eventually().untilAsserted(() -> assertThat(effects).containsExactly(new Step("a", 1), new Step("b", 1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
     void eachNodesViewGetsTheWholeTopicWithItsNewPartitions(String protocol) throws Exception {
         kafka.useProtocol(protocol);
         kafka.unset("group.id");

@@ -8,8 +8,10 @@ enum ConnectorLog implements LogMessage {
     RECORDS_LOST(
             540,
             Level.ERROR,
-            "Channel '%s' has lost the offsets %d to %d of %s-%d, which the broker deleted before they were read. It goes"
-                    + " on at offset %d. Have their producer replay these events, and lengthen the topic's retention.");
+            "Channel '%s' has lost the offsets %d to %d of %s-%d, since the broker deleted records before they were read."
+                    + " It goes on at offset %d. With 'auto.offset.reset=latest', the broker may still have the later ones:"
+                    + " move the group's offset back to read them. Have the producer replay the deleted events, and lengthen"
+                    + " the topic's retention.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;
