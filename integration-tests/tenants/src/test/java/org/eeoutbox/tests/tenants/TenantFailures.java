@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One tenant fails on WildFly and PostgreSQL, and the others go on. A single attempt would quarantine an event. */
-class TenantFailuresIT {
+abstract class TenantFailures {
     private static final String SETTINGS = "META-INF/microprofile-config.properties";
     private static final String ATTEMPTS = "SELECT attempts FROM outbox_waiting WHERE error IS NOT NULL";
     private static final String DATA_SOURCE = """
@@ -46,13 +46,8 @@ class TenantFailuresIT {
             </datasource>
             """;
 
-    private static Server server;
+    static Server server;
     private Application app;
-
-    @BeforeAll
-    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-        server = new WildFlyServer(directory);
-    }
 
     @AfterAll
     static void stop() {
@@ -227,7 +222,7 @@ class TenantFailuresIT {
 
     @Test
     void theCatalogueIsReadOutsideTransactionsAndItsOutageCostsNoAttempt() throws IOException {
-        deploy("Catalogue", Setup.of(Style.DATABASE), "acme,globex", TenantFailuresIT::addCatalogue);
+        deploy("Catalogue", Setup.of(Style.DATABASE), "acme,globex", TenantFailures::addCatalogue);
         fire("orders", "globex", 1);
         awaitInvoices(Map.of("globex", 1));
 
