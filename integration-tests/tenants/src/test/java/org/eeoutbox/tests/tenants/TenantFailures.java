@@ -25,10 +25,7 @@ import org.eeoutbox.tests.tenants.app.CatalogueTenants;
 import org.eeoutbox.tests.tenants.app.TenantLogins;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 
 /** One tenant fails on WildFly and PostgreSQL, and the others go on. A single attempt would quarantine an event. */
 abstract class TenantFailures {
