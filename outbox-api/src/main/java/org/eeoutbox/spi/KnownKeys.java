@@ -86,6 +86,7 @@ public final class KnownKeys {
             "outbox.inbox.<consumer>.order",
             "outbox.inbox.redelivery-horizon",
             "outbox.inbox.retention",
+            "outbox.messaging.strict",
             "outbox.payara.auto-commit",
             AesGcmProtector.KEYS_KEY,
             "outbox.payload.max-bytes",

@@ -39,6 +39,7 @@ class ConfigurationPageTest {
     /** Other classes read these, when they need them. */
     private static final Set<String> READ_ELSEWHERE = Set.of(
             "outbox.relay",
+            "outbox.messaging.strict",
             "outbox.payload.strict",
             "outbox.inbox.redelivery-horizon",
             "outbox.inbox.<consumer>.order",
