@@ -68,7 +68,7 @@ record UnreadCheck(Sql sql) {
                 Optional.of(
                         Finding.warning(
                                 problem,
-                                "List the events with 'outboxctl find' and 'outboxctl find --state waiting', then repair, republish, skip or discard them."));
+                                "List the events with 'outboxctl find' and 'outboxctl find --state waiting', which show the cause. Those that wait for a consumer or a tenant go on by themselves; repair, republish, skip or discard those that have failed."));
             case EXTERNAL ->
                 channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
                         ? Optional.of(
