@@ -103,6 +103,11 @@ public enum RelayLog implements LogMessage {
             Level.WARNING,
             "Channel '%s' is stopping with %s unacked events; they stay in the outbox and may be "
                     + "published twice."),
+    /** A key under {@code mp.messaging} is not read. */
+    IGNORED_KEY(250, Level.WARNING, "%s"),
+    /** Such a key is meant for encryption or authentication. */
+    IGNORED_SECURITY_KEY(
+            251, Level.ERROR, "%s This is a security setting: the connection may be unencrypted or unauthenticated."),
     /** The application lists a store. */
     STORE_ADDED(270, Level.INFO, "Store '%s' was added."),
     /** A listed store's database fails or hangs. */

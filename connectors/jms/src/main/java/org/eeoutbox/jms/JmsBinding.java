@@ -1,12 +1,15 @@
 package org.eeoutbox.jms;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.ConsumerBinding;
 import org.eeoutbox.spi.broker.DestinationTemplate;
+import org.eeoutbox.spi.broker.KnownAttributes;
 
 /** Validates and configures the channels of {@link JmsConnector}. Stateless. */
 public final class JmsBinding implements BrokerBinding, ConsumerBinding {
@@ -30,6 +33,12 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
     @Override
     public int priority() {
         return -1;
+    }
+
+    @Override
+    public Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
+        Set<String> names = Set.copyOf(JmsSettings.KNOWN);
+        return Optional.of(new KnownAttributes(names, names, true));
     }
 
     @Override

@@ -24,7 +24,7 @@ final class JmsSettings extends AttributeReader {
     static final String SUBSCRIPTION = "subscription";
     static final String MAX_UNACKED = "max-unacked";
 
-    private static final List<String> KNOWN = List.of(
+    static final List<String> KNOWN = List.of(
             "destination",
             "destination-template",
             "destination-type",

@@ -2,16 +2,19 @@ package org.eeoutbox.kafka;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
+import org.eeoutbox.spi.broker.KnownAttributes;
 
 /** Validates the channels of {@link OutboxKafkaConnector}: by the rules for all Kafka connectors, and for pipelining. */
 public final class OutboxKafkaBinding implements BrokerBinding {
@@ -32,6 +35,15 @@ public final class OutboxKafkaBinding implements BrokerBinding {
     @Override
     public Map<String, String> channelDefaults(ChannelAttributes channel) {
         return common().channelDefaults(channel);
+    }
+
+    @Override
+    public Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
+        return common().knownAttributes(connector, configured).map(ofClient -> {
+            Set<String> incoming = new HashSet<>(ofClient.incoming());
+            incoming.addAll(ReceiverSettings.attributes(configured));
+            return new KnownAttributes(ofClient.outgoing(), incoming, ofClient.complete());
+        });
     }
 
     @Override

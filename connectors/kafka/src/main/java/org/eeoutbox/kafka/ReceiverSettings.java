@@ -14,6 +14,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.eclipse.microprofile.config.Config;
@@ -86,6 +87,18 @@ final class ReceiverSettings extends AttributeReader {
         warnOfOffsets();
         properties = Map.copyOf(readProperties(config, defaultServers));
         parsed = parse(properties);
+    }
+
+    /** What a channel reads besides the consumer's properties. */
+    static Set<String> attributes(Map<String, String> configured) {
+        Set<String> names = new HashSet<>(OWN);
+        names.addAll(List.of("batch", DEAD_LETTER_PREFIX + "topic"));
+        if (configured.values().stream().anyMatch("dead-letter-queue"::equalsIgnoreCase)) {
+            // The dead letters' producer also takes its properties without the prefix.
+            names.addAll(ProducerConfig.configNames());
+        }
+        ProducerConfig.configNames().forEach(name -> names.add(DEAD_LETTER_PREFIX + name));
+        return names;
     }
 
     private void checkOtherConnectorsAttributes() {

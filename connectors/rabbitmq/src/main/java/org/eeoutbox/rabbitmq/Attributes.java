@@ -17,7 +17,7 @@ final class Attributes extends AttributeReader {
     /** The limit of AMQP's short strings: names, routing keys and most properties. */
     static final int MAX_NAME_BYTES = 255;
 
-    private static final List<String> KNOWN = List.of(
+    static final List<String> KNOWN = List.of(
             "uri",
             "addresses",
             "host",

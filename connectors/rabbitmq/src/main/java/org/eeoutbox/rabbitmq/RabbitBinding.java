@@ -1,10 +1,14 @@
 package org.eeoutbox.rabbitmq;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
+import org.eeoutbox.spi.broker.KnownAttributes;
 
 /** Validates the outgoing channels of {@link RabbitConnector}. */
 public final class RabbitBinding implements BrokerBinding {
@@ -22,6 +26,12 @@ public final class RabbitBinding implements BrokerBinding {
     @Override
     public boolean supports(String connector) {
         return RabbitConnector.NAME.equals(connector);
+    }
+
+    @Override
+    public Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
+        Set<String> names = Set.copyOf(Attributes.KNOWN);
+        return Optional.of(new KnownAttributes(names, names, true));
     }
 
     @Override

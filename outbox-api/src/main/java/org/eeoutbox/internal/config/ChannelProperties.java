@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.spi.KnownKeys;
@@ -29,6 +31,12 @@ public record ChannelProperties(
 
     /** The attribute that names the connector. */
     public static final String CONNECTOR = "connector";
+
+    /** Ends the name of the incoming channel on which an application receives what it publishes. */
+    public static final String LOOPBACK = "-loopback";
+
+    private static final Pattern KNOWN_CONNECTOR =
+            Pattern.compile("(?i)(outbox|smallrye|liberty)[-_. ]?(kafka|amqp|jms|rabbitmq)");
 
     /**
      * Describes a channel that inherits nothing.
@@ -62,12 +70,75 @@ public record ChannelProperties(
      */
     public Optional<String> value(String attribute) {
         return Optional.ofNullable(overrides.get(attribute))
-                .or(() -> configured(prefix, attribute))
+                .or(() -> configured(ownPrefixes(), attribute))
+                .map(value ->
+                        attribute.equals(CONNECTOR) ? knownConnector(value).orElse(value) : value)
                 .or(() -> Optional.ofNullable(inherited.get(attribute)))
-                .or(() -> attribute.equals(CONNECTOR)
-                        ? Optional.empty()
-                        : value(CONNECTOR).flatMap(name -> configured(MessagingKeys.connector(name), attribute)))
+                .or(() -> attribute.equals(CONNECTOR) ? Optional.empty() : configured(sharedPrefixes(), attribute))
                 .or(() -> Optional.ofNullable(defaults.get(attribute)));
+    }
+
+    /**
+     * Recognises a connector of the outbox or of a server, whatever its case and punctuation.
+     *
+     * @param written the value of a {@code connector} attribute
+     * @return the connector's name; empty for any other connector
+     */
+    public static Optional<String> knownConnector(String written) {
+        Matcher name = KNOWN_CONNECTOR.matcher(written);
+        return name.matches()
+                ? Optional.of((name.group(1) + "-" + name.group(2)).toLowerCase(Locale.ROOT))
+                : Optional.empty();
+    }
+
+    /**
+     * Locates an attribute.
+     *
+     * @param attribute a bare name
+     * @return the key that sets it, or else the channel's key that would
+     */
+    public String key(String attribute) {
+        return prefixes()
+                .map(each -> each + attribute)
+                .filter(key -> new ConfigReader(config).text(key).isPresent())
+                .findFirst()
+                .orElse(prefix + attribute);
+    }
+
+    /**
+     * Lists what the channel's own keys begin with. A name with a dot needs no quotes if its {@code connector} key has
+     * none; a loopback channel follows its outgoing one. Beside a quoted connector, unquoted keys have never been read,
+     * and reading one such as {@code group.id} would replay a topic.
+     *
+     * @return {@link #prefix}, and perhaps the same without quotes
+     */
+    public List<String> ownPrefixes() {
+        int quote = prefix.indexOf('"');
+        if (quote == prefix.lastIndexOf('"')) {
+            return List.of(prefix);
+        }
+        String name = prefix.substring(quote + 1, prefix.lastIndexOf('"'));
+        List<String> quoted = name.endsWith(LOOPBACK)
+                ? List.of(prefix, MessagingKeys.channel(name.substring(0, name.length() - LOOPBACK.length())))
+                : List.of(prefix, MessagingKeys.channel(name));
+        List<String> unquoted =
+                quoted.stream().map(each -> each.replace("\"", "")).toList();
+        return configured(quoted, CONNECTOR).isEmpty()
+                        && configured(unquoted, CONNECTOR).isPresent()
+                ? List.of(prefix, unquoted.get(0))
+                : List.of(prefix);
+    }
+
+    /**
+     * Lists what the keys of the channel's connector begin with.
+     *
+     * @return the prefix for the connector's name, and for that name as the channel spells it; empty without a connector
+     */
+    public List<String> sharedPrefixes() {
+        return Stream.concat(value(CONNECTOR).stream(), configured(ownPrefixes(), CONNECTOR).stream())
+                .distinct()
+                .map(MessagingKeys::connector)
+                .toList();
     }
 
     /**
@@ -79,6 +150,12 @@ public record ChannelProperties(
         return value("enabled")
                 .map(config.getConverter(Boolean.class).orElseThrow()::convert)
                 .orElse(true);
+    }
+
+    private Optional<String> configured(List<String> owners, String attribute) {
+        return owners.stream()
+                .flatMap(owner -> configured(owner, attribute).stream())
+                .findFirst();
     }
 
     private Optional<String> configured(String owner, String attribute) {
@@ -117,6 +194,6 @@ public record ChannelProperties(
     }
 
     private Stream<String> prefixes() {
-        return Stream.concat(Stream.of(prefix), value(CONNECTOR).map(MessagingKeys::connector).stream());
+        return Stream.concat(ownPrefixes().stream(), sharedPrefixes().stream());
     }
 }

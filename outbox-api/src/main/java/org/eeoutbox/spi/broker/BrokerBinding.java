@@ -1,6 +1,7 @@
 package org.eeoutbox.spi.broker;
 
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Lets the relay publish through a Reactive Messaging connector. Register an implementation, with a public constructor
@@ -8,7 +9,7 @@ import java.util.Map;
  *
  * <p>A binding vouches that its connector <b>acks a message only after the broker has stored it durably</b>: the relay
  * settles an event on that ack. Every registered binding is instantiated, perhaps several times, so only {@link #bind}
- * may load the broker's client library.
+ * and {@link #knownAttributes} may load the broker's client library.
  */
 public interface BrokerBinding {
 
@@ -56,6 +57,18 @@ public interface BrokerBinding {
      */
     default Map<String, String> channelDefaults(ChannelAttributes attributes) {
         return Map.of();
+    }
+
+    /**
+     * Lists the connector's attributes, so that the deployment can report a key that has no effect. Called for outgoing
+     * and incoming channels. It may load the broker's client library.
+     *
+     * @param connector a connector that this binding supports
+     * @param configured the attributes of one of its channels, by bare name
+     * @return empty, the default, to leave the attributes unchecked
+     */
+    default Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
+        return Optional.empty();
     }
 
     /**

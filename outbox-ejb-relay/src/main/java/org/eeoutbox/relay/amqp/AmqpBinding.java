@@ -1,17 +1,25 @@
 package org.eeoutbox.relay.amqp;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.eeoutbox.relay.smallrye.DeclaredAttributes;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
+import org.eeoutbox.spi.broker.KnownAttributes;
 
 /** Validates the channels of SmallRye's AMQP 1.0 connector. */
 public final class AmqpBinding implements BrokerBinding {
 
     private static final String ANONYMOUS = "use-anonymous-sender";
+    private static final String DUPLICATE_DETECTION = "duplicate-detection";
+    private static final String JMS_NAMES = "jms-compatible-names";
 
     /** For the service loader. */
     public AmqpBinding() {}
@@ -40,6 +48,18 @@ public final class AmqpBinding implements BrokerBinding {
     }
 
     @Override
+    public Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
+        return Optional.of(connector)
+                .filter("smallrye-amqp"::equals)
+                .flatMap(name -> DeclaredAttributes.of("io.smallrye.reactive.messaging.amqp.AmqpConnector"))
+                .map(declared -> {
+                    Set<String> outgoing = new HashSet<>(declared.outgoing());
+                    outgoing.addAll(List.of(DestinationTemplate.ATTRIBUTE, DUPLICATE_DETECTION, JMS_NAMES));
+                    return new KnownAttributes(outgoing, declared.incoming(), true);
+                });
+    }
+
+    @Override
     public BoundChannel bind(ChannelAttributes channel) {
         channel.require("ttl", "0", "events do not expire; configure message expiry on the broker", "0");
         if (channel.value("cloud-events-type").isPresent()) {
@@ -56,8 +76,8 @@ public final class AmqpBinding implements BrokerBinding {
                 timeout,
                 new AmqpChannel.Format(
                         hasTemplate(channel),
-                        channel.flag("duplicate-detection", false),
-                        channel.flag("jms-compatible-names", false)));
+                        channel.flag(DUPLICATE_DETECTION, false),
+                        channel.flag(JMS_NAMES, false)));
     }
 
     private static DestinationTemplate addresses(ChannelAttributes channel) {

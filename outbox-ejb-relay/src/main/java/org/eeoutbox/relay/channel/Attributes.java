@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.ChannelAttributes;
@@ -17,7 +19,16 @@ record Attributes(Sources sources, String channel, String connector, List<NamedM
         implements ChannelAttributes {
 
     /** What all channels share. An unknown identifier gives an empty map. */
-    record Sources(ConfigReader config, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {}
+    record Sources(Config application, Function<String, Map<String, Object>> maps, Consumer<String> warnings) {
+
+        ConfigReader config() {
+            return new ConfigReader(application);
+        }
+
+        ChannelProperties properties(String channel) {
+            return new ChannelProperties(application, MessagingKeys.channel(channel), Map.of());
+        }
+    }
 
     record NamedMap(String identifier, Map<String, Object> values) {}
 
@@ -60,9 +71,7 @@ record Attributes(Sources sources, String channel, String connector, List<NamedM
     }
 
     private String key(String attribute) {
-        String shared = MessagingKeys.connector(connector) + attribute;
-        String own = MessagingKeys.channel(channel) + attribute;
-        return global(own).isEmpty() && global(shared).isPresent() ? shared : own;
+        return sources.properties(channel).key(attribute);
     }
 
     private Optional<NamedMap> mapWith(String attribute) {

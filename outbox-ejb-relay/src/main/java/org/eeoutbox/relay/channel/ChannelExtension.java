@@ -36,6 +36,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.MessagingDefaults;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
@@ -65,6 +66,7 @@ public class ChannelExtension implements Extension {
     private DeploymentPlan plan;
     private ConsumerBeans consumerBeans;
     private ConsumerWiring wiring;
+    private List<IgnoredKey> ignoredKeys = List.of();
 
     /** For the container. */
     public ChannelExtension() {}
@@ -179,6 +181,7 @@ public class ChannelExtension implements Extension {
         plan.notices().stream()
                 .filter(notice -> connects || notice.message() != ConsumerLog.CONNECTOR_WARNING)
                 .forEach(Notice::log);
+        ignoredKeys = new KeyChecks(facts).report(plan, connects);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
             direct.open(plan, facts.config(), beans);
@@ -245,6 +248,11 @@ public class ChannelExtension implements Extension {
     /** Connects the application's typed consumers. */
     public ConsumerWiring consumers() {
         return wiring;
+    }
+
+    /** The keys under {@code mp.messaging} that have no effect. */
+    public List<IgnoredKey> ignoredKeys() {
+        return ignoredKeys;
     }
 
     /** Whether a channel is delivered in process. */

@@ -24,8 +24,10 @@ import org.eeoutbox.relay.channel.ChannelPlan.Transport;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerPlanner;
+import org.eeoutbox.relay.messaging.LostConnectors;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
@@ -73,7 +75,8 @@ final class ChannelPlanner {
                 }
                 unfed.withoutApi(ofOutbox).ifPresent(problems::add);
                 ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
-                planEach(ofOutbox, channels, plan -> withOutgoing(plan, reader));
+                LostConnectors lost = new KeyChecks(facts).lostConnectors();
+                planEach(ofOutbox, channels, plan -> withOutgoing(plan, reader, lost));
                 relay = Optional.of(relaySettings(channels));
             }
         } catch (OutboxConfigurationException e) {
@@ -121,7 +124,7 @@ final class ChannelPlanner {
                 .orElse(plan);
     }
 
-    private ChannelPlan withOutgoing(ChannelPlan plan, ChannelReader reader) {
+    private ChannelPlan withOutgoing(ChannelPlan plan, ChannelReader reader, LostConnectors lost) {
         String name = plan.name();
         unfed.requireOutgoing(name);
         String user = facts.users().get(name);
@@ -129,6 +132,11 @@ final class ChannelPlanner {
             // A second emitter would send beside the outbox and its order, and a stream would take the broker's events.
             throw new OutboxConfigurationException("The channel '" + name + "' belongs to the outbox, and the"
                     + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
+        }
+        if (new ChannelProperties(config, MessagingKeys.channel(name), Map.of())
+                .value(ChannelProperties.CONNECTOR)
+                .isEmpty()) {
+            lost.requireNone(name);
         }
         return plan.with(plan.isLocal() ? Outgoing.local(name) : toBroker(reader.read(name)));
     }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
@@ -42,7 +43,7 @@ final class ChannelReader {
             Predicate<String> takesDefaults) {
         this.takesDefaults = takesDefaults;
         this.config = config;
-        this.sources = new Attributes.Sources(new ConfigReader(config), maps, warnings);
+        this.sources = new Attributes.Sources(config, maps, warnings);
     }
 
     /** All that are registered, the highest priority first. */
@@ -59,9 +60,10 @@ final class ChannelReader {
      * @throws OutboxConfigurationException at the first attribute that will not do
      */
     ChannelSettings read(String channel) {
-        String key = MessagingKeys.channel(channel) + "connector";
-        String connector = sources.config()
-                .text(key)
+        ChannelProperties properties = sources.properties(channel);
+        String key = properties.key(ChannelProperties.CONNECTOR);
+        String connector = properties
+                .value(ChannelProperties.CONNECTOR)
                 .orElseThrow(() -> new OutboxConfigurationException(
                         "Events are published on the channel '" + channel + "', which has no connector: set '" + key
                                 + "', such as outbox-kafka, add an @Incoming"
@@ -71,8 +73,10 @@ final class ChannelReader {
         if (!withDefaults) {
             requireListed(MessagingKeys.channel(channel), key);
         }
-        requireNoDollar(MessagingKeys.channel(channel));
-        requireExpanded(MessagingKeys.channel(channel) + DestinationTemplate.ATTRIBUTE);
+        for (String prefix : properties.ownPrefixes()) {
+            requireNoDollar(prefix);
+            requireExpanded(prefix + DestinationTemplate.ATTRIBUTE);
+        }
         try {
             BrokerBinding binding = binding(key, connector);
             Attributes configured = new Attributes(sources, channel, connector, List.of(), Map.of());

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.consumer;
 
 import static org.eeoutbox.internal.config.ChannelProperties.CONNECTOR;
+import static org.eeoutbox.internal.config.ChannelProperties.LOOPBACK;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
@@ -22,13 +24,12 @@ import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
 
 /** Decides whether the outbox calls a channel's {@code @Incoming} methods, and where their events come from. Immutable. */
 public final class ConsumerPlanner {
-
-    private static final String LOOPBACK = "-loopback";
 
     private final ConsumerFacts facts;
     private final Config config;
@@ -82,10 +83,13 @@ public final class ConsumerPlanner {
     private Optional<Source> source(String channel, Set<String> ofOutbox) {
         ChannelProperties incoming = reader.incoming(channel);
         if (ofOutbox.contains(channel) && hasConnector(reader.outgoing(channel))) {
-            if (!incoming.keys().isEmpty()) {
+            Optional<String> misplaced = incoming.keys().stream()
+                    .filter(key -> !isVariableOfAnother(key, channel))
+                    .findFirst();
+            if (misplaced.isPresent()) {
                 throw problem(
                         channel,
-                        "has the key '" + incoming.keys().get(0) + "', but that channel is outgoing. Write '"
+                        "has the key '" + misplaced.get() + "', but that channel is outgoing. Write '"
                                 + MessagingKeys.incoming(channel + LOOPBACK) + "*' instead");
             }
             return Optional.of(Source.LOOPBACK);
@@ -103,6 +107,17 @@ public final class ConsumerPlanner {
                             + "connector' is not set");
         }
         return Optional.empty();
+    }
+
+    /** {@code ..._INCOMING_ORDERS_LOOPBACK_GROUP_ID} also begins like the variables of the channel {@code orders}. */
+    private boolean isVariableOfAnother(String key, String channel) {
+        String variable = KnownKeys.variable(key.replace("\"", ""));
+        return new ConfigReader(config).keys().contains(variable)
+                && facts.channels().stream()
+                        .flatMap(name -> Stream.of(name, name + LOOPBACK))
+                        .filter(name -> name.length() > channel.length())
+                        .anyMatch(name -> variable.startsWith(
+                                KnownKeys.variable(MessagingKeys.incoming(name).replace("\"", ""))));
     }
 
     /** A connector's channel is left to Reactive Messaging if that can serve its methods. */

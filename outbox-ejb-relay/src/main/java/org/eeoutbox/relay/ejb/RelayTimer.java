@@ -109,6 +109,7 @@ public abstract class RelayTimer {
             delivery.ifPresent(engine -> channels.consumers().subscribe(engine, beans));
             delivery.ifPresent(watch::include);
             watch.includeIncoming(channels.consumers().incomingChannels());
+            watch.includeIgnored(channels.ignoredKeys());
             startRelayAndTimers();
             delivery.ifPresent(consumers::run);
         } catch (RuntimeException e) {

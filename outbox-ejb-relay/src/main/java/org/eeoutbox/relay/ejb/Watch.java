@@ -37,6 +37,7 @@ import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.health.ChannelStates;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.health.Vitals;
+import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
@@ -183,6 +184,10 @@ class Watch implements RelayStatus {
                 .filter("readiness"::equalsIgnoreCase)
                 .isPresent();
         health.health().receivers(receivers::statuses, affectsReadiness);
+    }
+
+    void includeIgnored(List<IgnoredKey> keys) {
+        health.health().ignored(keys);
     }
 
     private void startMetrics(Set<String> channels, Consumer<Meter> more) {

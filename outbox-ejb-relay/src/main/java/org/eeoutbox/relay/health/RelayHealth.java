@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StoreStatus;
+import org.eeoutbox.relay.messaging.IgnoredKey;
 
 /** The health of this application's relay, whether it runs or not. Safe for use by several threads. */
 public final class RelayHealth {
@@ -24,6 +25,7 @@ public final class RelayHealth {
     private volatile Supplier<List<SlowCall>> slowCalls = List::of;
     private volatile Supplier<List<IncomingStatus>> receivers = List::of;
     private volatile boolean receiversAffectReadiness;
+    private volatile List<IgnoredKey> ignoredSecurityKeys = List.of();
 
     RelayHealth() {}
 
@@ -84,6 +86,17 @@ public final class RelayHealth {
         storesAreKnown = known;
     }
 
+    /**
+     * Names the security settings that have no effect in the details. They never make a check DOWN: every node has them.
+     *
+     * @param keys all keys that have no effect
+     */
+    public void ignored(List<IgnoredKey> keys) {
+        ignoredSecurityKeys = keys.stream()
+                .filter(key -> key.kind() == IgnoredKey.Kind.SECURITY)
+                .toList();
+    }
+
     Verdict live() {
         Verdict verdict = of(Vitals::live, true);
         for (IncomingStatus status : receivers.get()) {
@@ -132,6 +145,9 @@ public final class RelayHealth {
         Verdict verdict = of(Vitals::channels, true);
         for (IncomingStatus status : receivers.get()) {
             verdict = with(verdict, status, !status.state().isFailing() || !receiversAffectReadiness);
+        }
+        for (IgnoredKey key : ignoredSecurityKeys) {
+            verdict = verdict.with("setting " + key.key(), "has no effect: " + key.advice());
         }
         for (SlowCall call : slowCalls.get()) {
             String subject = "consumer " + call.consumer();

@@ -9,6 +9,7 @@ import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
+import org.eeoutbox.spi.broker.KnownAttributes;
 
 /** Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's. */
 public final class KafkaBinding implements BrokerBinding {
@@ -118,6 +119,11 @@ public final class KafkaBinding implements BrokerBinding {
     private static ChannelAttributes withMaps(ChannelAttributes channel) {
         String map = channel.value("kafka-configuration").orElse(channel.channel());
         return isSmallRye(channel) ? channel.withMap(map).withMap("default-kafka-broker") : channel;
+    }
+
+    @Override
+    public Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
+        return Optional.of(KafkaAttributes.of(connector, configured));
     }
 
     @Override

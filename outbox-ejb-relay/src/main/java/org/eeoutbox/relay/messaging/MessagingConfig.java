@@ -38,6 +38,10 @@ public final class MessagingConfig implements Config {
         base.getPropertyNames().forEach(names::add);
         Set<String> listed = new ConfigReader(base).keys();
         names.removeIf(name -> isMisreadVariable(name, listed));
+        // Reactive Messaging would take the unquoted keys of "shop.orders" for those of a channel "shop".
+        channels.stream()
+                .flatMap(channel -> channel.ownPrefixes().stream().skip(1))
+                .forEach(unquoted -> names.removeIf(name -> name.startsWith(unquoted)));
         channels.forEach(channel -> names.addAll(channel.keys()));
     }
 
@@ -67,7 +71,8 @@ public final class MessagingConfig implements Config {
         boolean exists = getOptionalValue(apparent.group() + ChannelProperties.CONNECTOR, String.class)
                 .isPresent();
         return channels.stream()
-                .map(channel -> KnownKeys.variable(channel.prefix()))
+                .flatMap(channel -> channel.ownPrefixes().stream())
+                .map(KnownKeys::variable)
                 .anyMatch(ours -> exists
                         ? KnownKeys.variable(apparent.group()).equals(ours)
                         : KnownKeys.variable(name).startsWith(ours));

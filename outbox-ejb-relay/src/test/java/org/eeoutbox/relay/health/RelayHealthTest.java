@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.relay.StoreStatus;
+import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,19 @@ class RelayHealthTest {
                                 "store acme", "unavailable",
                                 "store globex", "misconfigured")));
         assertThat(health.live().up()).isTrue();
+    }
+
+    @Test
+    void onlyIgnoredSecuritySettingsAreNamedAndTheCheckStaysUp() {
+        RelayHealth health = new RelayHealth();
+        health.started(null);
+        health.ignored(List.of(
+                new IgnoredKey("a.group-id", IgnoredKey.Kind.SETTING, "advice"),
+                new IgnoredKey("a.security-protocol", IgnoredKey.Kind.SECURITY, "advice")));
+
+        assertThat(health.channels())
+                .isEqualTo(new Verdict(
+                        true, Map.of("relay", "off", "setting a.security-protocol", "has no effect: advice")));
     }
 
     @Test

@@ -5,11 +5,13 @@ import static org.eeoutbox.jpa.inbox.Reflection.is;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventId;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
@@ -81,14 +83,10 @@ record IncomingChannel(String name, Config config) {
     }
 
     private boolean has(String attribute, Predicate<String> expected) {
-        return value(key(attribute))
-                .or(() -> value(key("connector")).flatMap(each -> value(MessagingKeys.connector(each) + attribute)))
+        return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of())
+                .value(attribute)
                 .filter(expected)
                 .isPresent();
-    }
-
-    private Optional<String> value(String key) {
-        return config.getOptionalValue(key, String.class).map(String::strip);
     }
 
     private String key(String attribute) {

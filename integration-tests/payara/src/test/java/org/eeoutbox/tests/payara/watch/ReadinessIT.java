@@ -44,6 +44,7 @@ class ReadinessIT {
                 .config("outbox.channels", "ready")
                 .config(CHANNEL + "connector", "smallrye-kafka")
                 .config(CHANNEL + "max.block.ms", "2000")
+                .config(CHANNEL + "security-protocol", "SSL")
                 .config(CHANNEL + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer")
                 .build();
     }
@@ -64,6 +65,14 @@ class ReadinessIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", Lab.kafka().bootstrapServers()))) {
             assertThat(admin.listTopics().names().get()).contains("from-the-map");
         }
+    }
+
+    @Test
+    void aSecuritySettingWithoutEffectIsNamedInTheDetails() throws Exception {
+        eventually().until(() -> call("GET", "/health/ready").statusCode() == 200);
+
+        assertThat(call("GET", "/health/ready").body())
+                .contains("setting " + CHANNEL + "security-protocol", CHANNEL + "security.protocol");
     }
 
     private void awaitMetric(String name) {

@@ -1,0 +1,98 @@
+package org.eeoutbox.relay.messaging;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.config.Spelling;
+import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
+import org.eeoutbox.spi.broker.KnownAttributes;
+
+/**
+ * Compares the attributes of a channel, or the shared ones of a connector, with those that the connector reads.
+ *
+ * @param read sorted
+ * @param opposite those that only channels of the other direction read
+ * @param complete whether any other attribute is ignored
+ */
+record AttributeCheck(String connector, Set<String> read, Set<String> opposite, boolean complete) {
+
+    /** Reactive Messaging reads these for every connector. */
+    private static final List<String> COMMON =
+            List.of("connector", "channel-name", "enabled", "broadcast", "merge", "concurrency", "pausable*");
+
+    private static final Pattern SECURITY =
+            Pattern.compile("(?i)secur|ssl|tls|sasl|jaas|auth|credential|passw|user|(key|trust).?store");
+
+    static AttributeCheck ofChannel(String connector, KnownAttributes known, boolean incoming) {
+        return incoming
+                ? new AttributeCheck(connector, withCommon(known.incoming()), known.outgoing(), known.complete())
+                : new AttributeCheck(connector, withCommon(known.outgoing()), known.incoming(), known.complete());
+    }
+
+    static AttributeCheck ofConnector(String connector, KnownAttributes known, boolean complete) {
+        Set<String> read = withCommon(known.outgoing());
+        read.addAll(known.incoming());
+        return new AttributeCheck(connector, read, Set.of(), complete);
+    }
+
+    private static Set<String> withCommon(Collection<String> attributes) {
+        Set<String> all = new TreeSet<>(COMMON);
+        all.addAll(attributes);
+        return all;
+    }
+
+    static Kind kindOf(String attribute) {
+        return SECURITY.matcher(attribute).find() ? Kind.SECURITY : Kind.SETTING;
+    }
+
+    /** Empty if the attribute, which is the key's end, is read or may be. */
+    Optional<IgnoredKey> check(WrittenKey key, String attribute) {
+        if (contains(read, key, attribute)) {
+            return Optional.empty();
+        }
+        boolean misdirected = contains(opposite, key, attribute);
+        Optional<String> typo =
+                names().filter(name -> Typos.isTypoOf(attribute, name)).findFirst();
+        // A plug-in's 'keys' is too short to be taken for the connector's 'key'.
+        boolean evident =
+                typo.filter(name -> misdirected || Typos.words(name).size() > 1).isPresent();
+        if (!complete && !evident) {
+            return Optional.empty();
+        }
+        String dotted = attribute.toLowerCase(Locale.ROOT).replace('_', '.');
+        String nearest = typo.orElseGet(() -> Spelling.nearest(dotted, names().toList()));
+        String prefix = key.text().substring(0, key.text().length() - attribute.length());
+        boolean similar = typo.isPresent() || Spelling.isSimilar(dotted, nearest);
+        return Optional.of(new IgnoredKey(
+                key.text(),
+                kindOf(similar ? attribute + " " + nearest : attribute),
+                connector
+                        + (misdirected ? " reads it only on channels of the other direction." : " does not read it.")
+                        + (similar ? " Did you mean '" : " The closest key is '")
+                        + prefix
+                        + key.spell(nearest)
+                        + (similar ? "'?" : "'.")));
+    }
+
+    /** The usual spelling comes before those that a connector accepts besides. */
+    private Stream<String> names() {
+        return read.stream()
+                .filter(name -> !name.endsWith("*") && !name.contains("_"))
+                .filter(name -> Character.isLowerCase(name.charAt(0)));
+    }
+
+    private static boolean contains(Set<String> names, WrittenKey key, String attribute) {
+        return names.stream().anyMatch(name -> {
+            int length = name.length() - 1;
+            return name.endsWith("*")
+                    ? attribute.length() >= length
+                            && key.denotes(attribute.substring(0, length), name.substring(0, length))
+                    : key.denotes(attribute, name);
+        });
+    }
+}
