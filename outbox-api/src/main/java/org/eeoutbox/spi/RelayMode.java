@@ -3,6 +3,7 @@ package org.eeoutbox.spi;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 
 /** Who publishes the events that this application stores. */
 public enum RelayMode {
@@ -24,6 +25,6 @@ public enum RelayMode {
      * @throws OutboxConfigurationException for a word that is not known
      */
     public static RelayMode of(Config config) {
-        return new ConfigReader(config).choice(KEY, POLLING, "'polling', 'off' or 'external'");
+        return new ConfigReader(config).get(Setting.RELAY).choice(RelayMode.class, "'polling', 'off' or 'external'");
     }
 }

@@ -15,9 +15,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.Setting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class KnownKeysTest {
 
@@ -75,6 +77,17 @@ class KnownKeysTest {
     private static List<String> strangers(String variable) {
         String guessed = variable.toLowerCase(Locale.ROOT).replace('_', '.');
         return KnownKeys.strangers(config(Map.of(variable, "1", guessed, "1")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Setting.class)
+    void everySettingIsKnownAsAKeyAndAsAVariable(Setting setting) {
+        String key = setting.key("shop.paid-orders");
+
+        assertThat(KnownKeys.strangers(config(Map.of(key, "1")))).isEmpty();
+        assertThat(strangers(KnownKeys.variable(key))).isEmpty();
+        assertThat(KnownKeys.strangers(config(Map.of(key + "x", "1")))).hasSize(1);
+        assertThat(strangers(KnownKeys.variable(key + "x"))).hasSize(1);
     }
 
     @Test

@@ -33,6 +33,16 @@ public final class ConfigReader {
         this.config = config;
     }
 
+    /** One of the outbox's settings. */
+    public SettingValue get(Setting setting) {
+        return new SettingValue(this, setting, setting.key());
+    }
+
+    /** A setting of one channel or consumer. */
+    public SettingValue get(Setting setting, String name) {
+        return new SettingValue(this, setting, setting.key(name));
+    }
+
     /**
      * Reads text.
      *
@@ -66,16 +76,6 @@ public final class ConfigReader {
 
     static Stream<String> profiles(String list) {
         return Stream.of(list.split(",")).map(String::strip).filter(profile -> !profile.isEmpty());
-    }
-
-    /**
-     * Checks whether an optional limit is switched off.
-     *
-     * @param key the key
-     * @return whether the value is {@code off}
-     */
-    public boolean isOff(String key) {
-        return text(key).filter("off"::equalsIgnoreCase).isPresent();
     }
 
     /**

@@ -1,6 +1,8 @@
 package org.eeoutbox.internal.consumer;
 
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -11,9 +13,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record AbortPolicy(String key, boolean accepts) {
-
-    /** The last part of the setting's key, for a channel and for a consumer of the inbox. */
-    public static final String ATTRIBUTE = "aborted-transaction";
 
     private enum Choice {
         FAIL,
@@ -28,6 +27,10 @@ public record AbortPolicy(String key, boolean accepts) {
      * @return {@code fail} unless the key is set
      */
     public static AbortPolicy read(ConfigReader config, String key) {
-        return new AbortPolicy(key, config.choice(key, Choice.FAIL, "'fail' or 'accept'") == Choice.ACCEPT);
+        return new AbortPolicy(
+                key,
+                new SettingValue(config, Setting.CONSUMER_ABORTED_TRANSACTION, key)
+                                .choice(Choice.class, "'fail' or 'accept'")
+                        == Choice.ACCEPT);
     }
 }

@@ -12,6 +12,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.PayloadFormat;
@@ -83,8 +84,8 @@ public record PayloadFormats(List<PayloadFormat> all) {
         if (annotation != null) {
             return named("@EventFormat on " + type.getName(), annotation.value(), type);
         }
-        for (String key : List.of(
-                MappedEvent.PREFIX + '"' + type.getName() + "\".format", "outbox.channel." + channel + ".format")) {
+        for (String key :
+                List.of(MappedEvent.PREFIX + '"' + type.getName() + "\".format", Setting.CHANNEL_FORMAT.key(channel))) {
             Optional<String> name = new ConfigReader(config).text(key);
             if (name.isPresent()) {
                 return named("'" + key + "'", name.get(), type);

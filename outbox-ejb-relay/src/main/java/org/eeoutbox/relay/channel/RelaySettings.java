@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.RetrySettings;
 import org.eeoutbox.relay.engine.RelayConfig;
@@ -35,15 +37,8 @@ public record RelaySettings(
         HealthSettings health,
         boolean throttle) {
 
-    static final String BATCH_SIZE_KEY = "outbox.relay.batch-size";
-    static final String WORKERS_KEY = "outbox.relay.workers";
-    static final String SEND_TIMEOUT_KEY = "outbox.relay.send-timeout";
-    static final String MIN_DELAY_KEY = "outbox.relay.retry.min-delay";
-    static final String MAX_DELAY_KEY = "outbox.relay.retry.max-delay";
-    static final String SOURCE_KEY = "outbox.source";
-    static final String DEFAULT_SOURCE = "/outbox";
+    static final String SEND_TIMEOUT_KEY = Setting.RELAY_SEND_TIMEOUT.key();
 
-    private static final Duration MILLI = Duration.ofMillis(1);
     private static final Duration SEND_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
     private enum ChannelHealth {
@@ -67,60 +62,50 @@ public record RelaySettings(
      */
     static RelaySettings read(Config config, Set<String> channels, Duration longestDelivery) {
         ConfigReader settings = new ConfigReader(config);
-        Duration minDelay = settings.duration(MIN_DELAY_KEY, Duration.ofMillis(100), MILLI, Duration.ofMinutes(1));
-        Duration longPreset = minDelay.compareTo(Duration.ofSeconds(5)) > 0 ? minDelay : Duration.ofSeconds(5);
+        Duration minDelay = settings.get(Setting.RELAY_MIN_DELAY).duration();
         RelayConfig relay = new RelayConfig(
                 batchSize(settings),
-                settings.bytes("outbox.relay.batch-bytes", 8L << 20, 1, 1L << 30),
-                settings.duration(
-                        "outbox.relay.max-hold", Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofMinutes(1)),
+                settings.get(Setting.RELAY_BATCH_BYTES).bytes(),
+                settings.get(Setting.RELAY_MAX_HOLD).duration(),
                 sendTimeout(settings, longestDelivery),
                 minDelay,
-                settings.duration(MAX_DELAY_KEY, longPreset, minDelay, Duration.ofHours(1)),
+                settings.get(Setting.RELAY_MAX_DELAY).durationFrom(minDelay),
                 workers(settings),
                 RetrySettings.ofApplication(settings),
                 policies(settings, channels));
+        SettingValue idlePoll = settings.get(Setting.RELAY_IDLE_POLL);
         return new RelaySettings(
                 relay,
-                settings.duration(
-                        "outbox.relay.heartbeat", Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMinutes(1)),
-                idlePoll(settings),
-                settings.duration(
-                        "outbox.relay.stop-grace", Duration.ofSeconds(10), Duration.ZERO, Duration.ofMinutes(10)),
+                settings.get(Setting.RELAY_HEARTBEAT).duration(),
+                idlePoll.isSet() ? Optional.of(idlePoll.duration()) : Optional.empty(),
+                settings.get(Setting.RELAY_STOP_GRACE).duration(),
                 source(settings),
                 health(settings),
-                settings.flag("outbox.relay.throttle", true));
-    }
-
-    private static Optional<Duration> idlePoll(ConfigReader settings) {
-        String key = "outbox.relay.idle-poll";
-        Duration min = Duration.ofMillis(100);
-        return settings.text(key).map(set -> settings.duration(key, min, min, Duration.ofMinutes(10)));
+                settings.get(Setting.RELAY_THROTTLE).flag());
     }
 
     private static HealthSettings health(ConfigReader settings) {
-        ChannelHealth mode = settings.choice(
-                "outbox.health.channels",
-                ChannelHealth.REPORT,
-                "'report' (an unavailable channel is listed in the details) or 'readiness' (it makes the check DOWN)");
+        String rule =
+                "'report' (an unavailable channel is listed in the details) or 'readiness' (it makes the check DOWN)";
+        ChannelHealth mode = settings.get(Setting.HEALTH_CHANNELS).choice(ChannelHealth.class, rule);
         return new HealthSettings(
-                zeroIfOff(settings, "outbox.health.max-age", Duration.ofMinutes(10), Duration.ofDays(365)),
-                zeroIfOff(settings, "outbox.health.probe-interval", Duration.ofSeconds(5), Duration.ofHours(1)),
+                zeroIfOff(settings.get(Setting.HEALTH_MAX_AGE)),
+                zeroIfOff(settings.get(Setting.HEALTH_PROBE_INTERVAL)),
                 mode == ChannelHealth.REPORT);
     }
 
-    private static Duration zeroIfOff(ConfigReader settings, String key, Duration fallback, Duration max) {
-        return settings.isOff(key) ? Duration.ZERO : settings.duration(key, fallback, Duration.ZERO, max);
+    private static Duration zeroIfOff(SettingValue limit) {
+        return limit.is("off") ? Duration.ZERO : limit.duration();
     }
 
     private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels) {
         Map<String, RelayConfig.Policy> policies = new TreeMap<>();
         for (String channel : channels) {
-            String prefix = "outbox.channel." + channel;
+            SettingValue maxRate = settings.get(Setting.CHANNEL_MAX_RATE, channel);
             RelayConfig.Policy policy = new RelayConfig.Policy(
                     skips(settings, channel),
-                    settings.isOff(prefix + ".max-rate") ? 0 : settings.number(prefix + ".max-rate", 0, 1, 1_000_000),
-                    settings.number(prefix + ".rollout", 100, 0, 100));
+                    maxRate.is("off") ? 0 : maxRate.number(),
+                    settings.get(Setting.CHANNEL_ROLLOUT, channel).number());
             if (!policy.equals(RelayConfig.Policy.DEFAULT)) {
                 policies.put(channel, policy);
             }
@@ -130,18 +115,17 @@ public record RelaySettings(
 
     /** A consumer's parked events follow the setting of their channel, unless they have their own. */
     private static boolean skips(ConfigReader settings, String channel) {
-        String key = "outbox.channel." + channel + ".on-quarantine";
+        SettingValue value = settings.get(Setting.CHANNEL_ON_QUARANTINE, channel);
         int separator = channel.indexOf(Parking.SEPARATOR);
-        if (separator > 0 && settings.text(key).isEmpty()) {
+        if (separator > 0 && !value.isSet()) {
             return skips(settings, channel.substring(0, separator));
         }
         String rule = "'hold' (later events of the aggregate wait) or 'skip' (they are published)";
-        return settings.choice(key, OnQuarantine.HOLD, rule) == OnQuarantine.SKIP;
+        return value.choice(OnQuarantine.class, rule) == OnQuarantine.SKIP;
     }
 
     private static Duration sendTimeout(ConfigReader settings, Duration longestDelivery) {
-        Duration timeout = settings.duration(
-                SEND_TIMEOUT_KEY, longestDelivery.plus(SEND_TIMEOUT_MARGIN), MILLI, Duration.ofDays(1));
+        Duration timeout = settings.get(Setting.RELAY_SEND_TIMEOUT).duration(longestDelivery.plus(SEND_TIMEOUT_MARGIN));
         if (timeout.compareTo(longestDelivery) <= 0) {
             throw ConfigReader.invalid(
                     SEND_TIMEOUT_KEY,
@@ -153,19 +137,19 @@ public record RelaySettings(
     }
 
     static String source(ConfigReader settings) {
-        String source = settings.text(SOURCE_KEY).orElse(DEFAULT_SOURCE);
+        String source = settings.get(Setting.SOURCE).text();
         try {
             return new URI(source).toASCIIString();
         } catch (URISyntaxException e) {
-            throw ConfigReader.invalid(SOURCE_KEY, source, "a URI reference, such as /shop/orders");
+            throw ConfigReader.invalid(Setting.SOURCE.key(), source, "a URI reference, such as /shop/orders");
         }
     }
 
     static int workers(ConfigReader settings) {
-        return settings.number(WORKERS_KEY, 2, 1, 16);
+        return settings.get(Setting.RELAY_WORKERS).number();
     }
 
     static int batchSize(ConfigReader settings) {
-        return settings.number(BATCH_SIZE_KEY, 1_000, 1, 10_000);
+        return settings.get(Setting.RELAY_BATCH_SIZE).number();
     }
 }

@@ -1,10 +1,11 @@
 package org.eeoutbox.relay.consumer;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 
 /**
@@ -24,25 +25,6 @@ public record ConsumerSettings(
         int batchSize,
         AbortPolicy abortPolicy,
         ForeignFormat foreign) {
-
-    /** What follows the channel's name in a key. */
-    static final List<String> ATTRIBUTES = List.of(
-            "unknown-types",
-            "on-failure",
-            "concurrency",
-            "slow-after",
-            "spare-threads",
-            "timeout",
-            "batch-size",
-            AbortPolicy.ATTRIBUTE,
-            ForeignFormat.ID_HEADER,
-            ForeignFormat.TYPE_HEADER,
-            ForeignFormat.CONNECT_JSON);
-
-    private static final int MAX_THREADS = 256;
-    private static final int MAX_BATCH_SIZE = 1_000;
-    private static final Duration SHORTEST = Duration.ofMillis(10);
-    private static final Duration LONGEST = Duration.ofDays(1);
 
     /** What happens to an event that no consumer takes. */
     public enum UnknownTypes {
@@ -80,33 +62,35 @@ public record ConsumerSettings(
                 spareThreads,
                 timeout,
                 1,
-                new AbortPolicy(key(channel, AbortPolicy.ATTRIBUTE), false),
+                new AbortPolicy(Setting.CONSUMER_ABORTED_TRANSACTION.key(channel), false),
                 ForeignFormat.none(channel));
     }
 
     static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
-        int concurrency = config.number(key(channel, "concurrency"), 0, 1, MAX_THREADS);
-        String timeout = key(channel, "timeout");
-        boolean unlimited =
-                config.isOff(timeout) || config.text(timeout).orElse("0").equals("0");
+        SettingValue concurrency = config.get(Setting.CONSUMER_CONCURRENCY, channel);
+        SettingValue timeout = config.get(Setting.CONSUMER_TIMEOUT, channel);
         return new ConsumerSettings(
                 channel,
-                config.choice(key(channel, "unknown-types"), UnknownTypes.AUTO, "'auto', 'keep', 'skip' or 'fail'"),
-                onFailure(config, key(channel, "on-failure"), fallback),
-                concurrency == 0 ? OptionalInt.empty() : OptionalInt.of(concurrency),
-                config.duration(key(channel, "slow-after"), Duration.ofSeconds(5), SHORTEST, LONGEST),
-                config.number(key(channel, "spare-threads"), 8, 0, MAX_THREADS),
-                unlimited ? Optional.empty() : Optional.of(config.duration(timeout, LONGEST, SHORTEST, LONGEST)),
-                config.number(key(channel, "batch-size"), 1, 1, MAX_BATCH_SIZE),
-                AbortPolicy.read(config, key(channel, AbortPolicy.ATTRIBUTE)),
+                config.get(Setting.CONSUMER_UNKNOWN_TYPES, channel)
+                        .choice(UnknownTypes.class, "'auto', 'keep', 'skip' or 'fail'"),
+                onFailure(config.get(Setting.CONSUMER_ON_FAILURE, channel), fallback),
+                concurrency.isSet() ? OptionalInt.of(concurrency.number()) : OptionalInt.empty(),
+                config.get(Setting.CONSUMER_SLOW_AFTER, channel).duration(),
+                config.get(Setting.CONSUMER_SPARE_THREADS, channel).number(),
+                timeout.is("off") || timeout.is("0") ? Optional.empty() : Optional.of(timeout.duration()),
+                config.get(Setting.CONSUMER_BATCH_SIZE, channel).number(),
+                AbortPolicy.read(config, Setting.CONSUMER_ABORTED_TRANSACTION.key(channel)),
                 ForeignFormat.read(config, channel));
     }
 
     /** {@code quarantine} is the older spelling of {@code park}. */
-    private static OnFailure onFailure(ConfigReader config, String key, OnFailure fallback) {
-        return config.text(key).filter("quarantine"::equalsIgnoreCase).isPresent()
+    private static OnFailure onFailure(SettingValue value, OnFailure fallback) {
+        if (!value.isSet()) {
+            return fallback;
+        }
+        return value.is("quarantine")
                 ? OnFailure.PARK
-                : config.choice(key, fallback, "'retry', 'park', 'nack' or 'skip'");
+                : value.choice(OnFailure.class, "'retry', 'park', 'nack' or 'skip'");
     }
 
     static String key(String channel, String attribute) {

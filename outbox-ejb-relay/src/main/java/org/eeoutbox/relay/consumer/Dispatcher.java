@@ -20,6 +20,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -178,7 +179,7 @@ public final class Dispatcher {
                     null,
                     channel,
                     "a payload is still wrapped by Kafka Connect's JsonConverter. Set '"
-                            + ConsumerSettings.key(channel, ForeignFormat.CONNECT_JSON)
+                            + Setting.CONSUMER_CONNECT_JSON.key(channel)
                             + "' to true to unwrap it, or to false if they read it as it is.");
         }
         return format.open(event);

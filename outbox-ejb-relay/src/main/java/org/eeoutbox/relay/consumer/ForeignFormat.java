@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
@@ -26,12 +27,9 @@ import org.eeoutbox.internal.consumer.RecordMetadata;
  */
 public record ForeignFormat(String channel, Map<String, String> headers, Optional<Boolean> connectJson) {
 
-    static final String ID_HEADER = "id-header";
-    static final String TYPE_HEADER = "type-header";
-    static final String CONNECT_JSON = "connect-json";
-
     private static final String ID = "id";
-    private static final Map<String, String> SETTINGS = Map.of(ID, ID_HEADER, "type", TYPE_HEADER);
+    private static final Map<String, Setting> SETTINGS =
+            Map.of(ID, Setting.CONSUMER_ID_HEADER, "type", Setting.CONSUMER_TYPE_HEADER);
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final char UNDECODABLE = 0xFFFD;
 
@@ -43,8 +41,8 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
     static ForeignFormat read(ConfigReader config, String channel) {
         Map<String, String> headers = new HashMap<>();
         SETTINGS.forEach((attribute, setting) ->
-                config.text(ConsumerSettings.key(channel, setting)).ifPresent(name -> headers.put(attribute, name)));
-        String key = ConsumerSettings.key(channel, CONNECT_JSON);
+                config.text(setting.key(channel)).ifPresent(name -> headers.put(attribute, name)));
+        String key = Setting.CONSUMER_CONNECT_JSON.key(channel);
         return new ForeignFormat(channel, Map.copyOf(headers), config.text(key).map(set -> config.flag(key, false)));
     }
 

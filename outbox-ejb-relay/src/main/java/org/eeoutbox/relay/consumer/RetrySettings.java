@@ -4,7 +4,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
@@ -28,18 +28,15 @@ import org.eeoutbox.spi.KnownKeys;
 /** Reads and checks the retry keys of the application, of a channel and of its consumers. Each falls back to the one before. */
 public final class RetrySettings {
 
-    private static final String MAX = "attempts.max";
-    private static final String MIN_DELAY = "attempts.min-delay";
-    private static final String MAX_DELAY = "attempts.max-delay";
-    private static final String PERMANENT = "permanent-failures";
-    private static final String RETRY_AFTER = "retry-after";
-
-    /** What follows {@code <channel>} or {@code <channel>@<consumer>} in a key. */
-    static final List<String> ATTRIBUTES = List.of(MAX, MIN_DELAY, MAX_DELAY, PERMANENT, RETRY_AFTER);
+    /** Those that also take {@code <channel>@<consumer>} for the channel. */
+    static final List<Setting> OF_ONE_CONSUMER = List.of(
+            Setting.CONSUMER_ATTEMPTS_MAX,
+            Setting.CONSUMER_MIN_DELAY,
+            Setting.CONSUMER_MAX_DELAY,
+            Setting.CONSUMER_PERMANENT_FAILURES,
+            Setting.CONSUMER_RETRY_AFTER);
 
     private static final Duration SHORTEST = Duration.ofMillis(1);
-    private static final RelayConfig.Retry DEFAULTS =
-            new RelayConfig.Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     private final Config config;
     private final ConfigReader reader;
@@ -53,17 +50,19 @@ public final class RetrySettings {
 
     /** Reads {@code outbox.attempts.*}. */
     public static RelayConfig.Retry ofApplication(ConfigReader reader) {
-        return attempts(reader, "outbox.", DEFAULTS);
+        Duration minDelay = reader.get(Setting.ATTEMPTS_MIN_DELAY).duration();
+        return new RelayConfig.Retry(
+                reader.get(Setting.ATTEMPTS_MAX).number(),
+                minDelay,
+                reader.get(Setting.ATTEMPTS_MAX_DELAY).durationFrom(minDelay));
     }
 
-    private static RelayConfig.Retry attempts(ConfigReader reader, String prefix, RelayConfig.Retry fallback) {
-        Duration minDelay =
-                reader.duration(prefix + MIN_DELAY, fallback.minDelay(), SHORTEST, RetryPolicy.LONGEST_WAIT);
-        Duration preset = Collections.max(List.of(minDelay, fallback.maxDelay()));
+    private RelayConfig.Retry attempts(String scope, RelayConfig.Retry fallback) {
+        Duration minDelay = reader.get(Setting.CONSUMER_MIN_DELAY, scope).duration(fallback.minDelay());
         return new RelayConfig.Retry(
-                reader.number(prefix + MAX, fallback.maxAttempts(), 1, 1000),
+                reader.get(Setting.CONSUMER_ATTEMPTS_MAX, scope).number(fallback.maxAttempts()),
                 minDelay,
-                reader.duration(prefix + MAX_DELAY, preset, minDelay, RetryPolicy.LONGEST_WAIT));
+                reader.get(Setting.CONSUMER_MAX_DELAY, scope).durationFrom(minDelay, fallback.maxDelay()));
     }
 
     /** What stands for the channel in the keys of one of its consumers. */
@@ -88,26 +87,27 @@ public final class RetrySettings {
     }
 
     private RetryPolicy policy(String scope, RetryPolicy fallback, List<ClassLoader> loaders) {
-        String prefix = ConsumerSettings.key(scope, "");
+        String permanent = Setting.CONSUMER_PERMANENT_FAILURES.key(scope);
+        String retryAfter = Setting.CONSUMER_RETRY_AFTER.key(scope);
         List<Rule> rules = new ArrayList<>();
-        for (String name : entries(prefix + PERMANENT)) {
-            rules.add(new Rule(exception(prefix + PERMANENT, name, loaders), Optional.empty()));
+        for (String name : entries(permanent)) {
+            rules.add(new Rule(exception(permanent, name, loaders), Optional.empty()));
         }
-        for (String entry : entries(prefix + RETRY_AFTER)) {
-            rules.add(waitRule(prefix + RETRY_AFTER, entry, loaders));
+        for (String entry : entries(retryAfter)) {
+            rules.add(waitRule(retryAfter, entry, loaders));
         }
         Set<Class<?>> seen = new HashSet<>();
         for (Rule rule : rules) {
             if (!seen.add(rule.type())) {
-                throw new OutboxConfigurationException("'" + prefix + PERMANENT + "' and '" + prefix + RETRY_AFTER
-                        + "' name " + rule.type().getName() + " twice between them. Remove one of the entries.");
+                throw new OutboxConfigurationException("'" + permanent + "' and '" + retryAfter + "' name "
+                        + rule.type().getName() + " twice between them. Remove one of the entries.");
             }
         }
         rules.addAll(fallback.rules());
-        boolean ownDelays = reader.text(prefix + MIN_DELAY).isPresent()
-                || reader.text(prefix + MAX_DELAY).isPresent();
+        boolean ownDelays = reader.get(Setting.CONSUMER_MIN_DELAY, scope).isSet()
+                || reader.get(Setting.CONSUMER_MAX_DELAY, scope).isSet();
         return new RetryPolicy(
-                attempts(reader, prefix, fallback.attempts()), ownDelays || fallback.ownDelays(), List.copyOf(rules));
+                attempts(scope, fallback.attempts()), ownDelays || fallback.ownDelays(), List.copyOf(rules));
     }
 
     private List<String> entries(String key) {
@@ -168,10 +168,10 @@ public final class RetrySettings {
     /** An environment variable does not show where the channel's name ends, so {@link RouteChecks} only warns of those. */
     private void requireKnownConsumers(String channel, Collection<String> names) {
         for (String key : reader.keys()) {
-            for (String attribute : ATTRIBUTES) {
-                Optional<String> meant = consumerIn(key, channel + Parking.SEPARATOR, attribute)
+            for (Setting setting : OF_ONE_CONSUMER) {
+                Optional<String> meant = consumerIn(key, channel + Parking.SEPARATOR, setting)
                         .filter(name -> !names.contains(name))
-                        .or(() -> consumerIn(key, channel + '.', attribute)
+                        .or(() -> consumerIn(key, channel + '.', setting)
                                 .filter(names::contains)
                                 .filter(name -> !facts.channels().contains(channel + '.' + name)));
                 if (meant.isPresent() && !KnownKeys.isGuessed(config, key)) {
@@ -179,17 +179,15 @@ public final class RetrySettings {
                     throw new OutboxConfigurationException("'" + key + "' names no consumer of the channel '" + channel
                             + "', which has " + names + ". A consumer is called by its @Idempotent name, or else by"
                             + " the simple name of its class. Did you mean '"
-                            + ConsumerSettings.key(nearest, attribute) + "'?");
+                            + setting.key(nearest) + "'?");
                 }
             }
         }
     }
 
-    private static Optional<String> consumerIn(String key, String before, String attribute) {
-        String start = "outbox.consumer." + before;
-        int end = key.length() - attribute.length() - 1;
-        return key.startsWith(start) && key.endsWith('.' + attribute) && end >= start.length()
-                ? Optional.of(key.substring(start.length(), end))
-                : Optional.empty();
+    private static Optional<String> consumerIn(String key, String before, Setting setting) {
+        return setting.nameIn(key)
+                .filter(scope -> scope.startsWith(before))
+                .map(scope -> scope.substring(before.length()));
     }
 }

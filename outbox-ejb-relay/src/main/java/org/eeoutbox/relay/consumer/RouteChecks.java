@@ -7,13 +7,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
@@ -23,13 +22,7 @@ import org.eeoutbox.spi.MappedEvent;
 /** Finds consumers and settings that name the wrong channel. */
 final class RouteChecks {
 
-    private static final List<String> ATTRIBUTES = Stream.concat(
-                    ConsumerSettings.ATTRIBUTES.stream(), RetrySettings.ATTRIBUTES.stream())
-            .toList();
-    private static final Pattern KEY =
-            Pattern.compile("outbox\\.consumer\\..+\\.(" + String.join("|", ATTRIBUTES) + ")");
-    private static final Pattern VARIABLE = Pattern.compile("OUTBOX_CONSUMER_.+_("
-            + ATTRIBUTES.stream().map(KnownKeys::variable).collect(Collectors.joining("|")) + ")");
+    private static final List<Setting> SETTINGS = Setting.below("outbox.consumer.<");
 
     private RouteChecks() {}
 
@@ -88,18 +81,18 @@ final class RouteChecks {
         return new ConfigReader(config)
                 .keys().stream()
                         .filter(key -> !used.contains(key)
-                                && (VARIABLE.matcher(key).matches()
-                                        || (KEY.matcher(key).matches() && !KnownKeys.isGuessed(config, key))))
+                                && SETTINGS.stream()
+                                        .anyMatch(setting -> setting.matchesVariable(key)
+                                                || (setting.matches(key) && !KnownKeys.isGuessed(config, key))))
                         .map(key -> Notice.of(ConsumerLog.UNUSED_KEY, key, channels))
                         .toList();
     }
 
     private static Stream<String> keys(ConsumerPlan plan) {
         return Stream.concat(
-                ATTRIBUTES.stream().map(plan.settings()::key),
+                SETTINGS.stream().map(setting -> setting.key(plan.channel())),
                 plan.retries().consumers().keySet().stream()
                         .map(consumer -> RetrySettings.scope(plan.channel(), consumer))
-                        .flatMap(scope -> RetrySettings.ATTRIBUTES.stream()
-                                .map(attribute -> ConsumerSettings.key(scope, attribute))));
+                        .flatMap(scope -> RetrySettings.OF_ONE_CONSUMER.stream().map(setting -> setting.key(scope))));
     }
 }

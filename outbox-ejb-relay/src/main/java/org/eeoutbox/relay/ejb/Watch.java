@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
@@ -180,7 +181,7 @@ class Watch implements RelayStatus {
     void includeIncoming(List<IncomingStatus> configured) {
         receivers = ReceiverWatch.find(configured, beans);
         boolean affectsReadiness = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(Watch.class)))
-                .text("outbox.health.channels")
+                .text(Setting.HEALTH_CHANNELS.key())
                 .filter("readiness"::equalsIgnoreCase)
                 .isPresent();
         health.health().receivers(receivers::statuses, affectsReadiness);

@@ -18,11 +18,11 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.PayloadFormats;
-import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.JdbcStores;
@@ -62,7 +62,7 @@ public class CaptureBeans {
         Protection protection = new Protection(
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
-                new ConfigReader(config).flag(PayloadInspector.STRICT_KEY, false),
+                new ConfigReader(config).get(Setting.PAYLOAD_STRICT).flag(),
                 new MarkedContent(Sensitive.class, Payloads.sensitiveClasses(config, loader)));
         return new Payloads(protection, PayloadFormats.load(loader), config);
     }
@@ -96,7 +96,7 @@ public class CaptureBeans {
         PersistenceUnit unit = extension.persistenceUnit();
         boolean create = unit.generatesTables()
                 && ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class))
-                        .getOptionalValue("outbox.schema", String.class)
+                        .getOptionalValue(Setting.SCHEMA.key(), String.class)
                         .isEmpty();
         Runnable firstUse = () -> ifAvailable(() -> capture.checkUnit(unit));
         Set<String> traits = new HashSet<>();

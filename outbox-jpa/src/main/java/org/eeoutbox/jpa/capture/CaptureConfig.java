@@ -1,11 +1,12 @@
 package org.eeoutbox.jpa.capture;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -37,29 +38,21 @@ record CaptureConfig(
         Set<String> channels = new TreeSet<>(channelsOfTypes);
         channels.addAll(Channels.configured(config));
         ConfigReader reader = new ConfigReader(config);
+        SettingValue counters = reader.get(Setting.AGGREGATE_RETENTION);
         return new CaptureConfig(
                 Channels.defaultChannel(config),
                 Set.copyOf(channels),
-                reader.number("outbox.shards", 8, 1, 256),
-                (int) reader.bytes("outbox.payload.max-bytes", 1_000_000, 1, Integer.MAX_VALUE),
-                reader.choice(
-                        "outbox.schema", Schema.Mode.VALIDATE, "'validate', 'await' or, for development, 'create'"),
+                reader.get(Setting.SHARDS).number(),
+                (int) reader.get(Setting.PAYLOAD_MAX_BYTES).bytes(),
+                reader.get(Setting.SCHEMA)
+                        .choice(Schema.Mode.class, "'validate', 'await' or, for development, 'create'"),
                 new RetentionPeriods(
-                        reader.duration("outbox.retention", Duration.ofDays(1)),
-                        reader.duration("outbox.audit.retention", Duration.ofDays(365)),
-                        reader.duration("outbox.inbox.retention", Duration.ofDays(14)),
-                        counterRetention(reader)),
+                        reader.get(Setting.RETENTION).duration(),
+                        reader.get(Setting.AUDIT_RETENTION).duration(),
+                        reader.get(Setting.INBOX_RETENTION).duration(),
+                        counters.isSet() && !counters.is("off") ? Optional.of(counters.duration()) : Optional.empty()),
                 tables(config),
-                reader.choice("outbox.capture", EntityCapture.Mode.ENTITY, "'entity' or 'sql'"));
-    }
-
-    /** The period must outlast every transaction. */
-    private static Optional<Duration> counterRetention(ConfigReader reader) {
-        String key = RetentionPeriods.COUNTERS_KEY;
-        Duration longest = Duration.ofDays(36_500);
-        return reader.text(key).isEmpty() || reader.isOff(key)
-                ? Optional.empty()
-                : Optional.of(reader.duration(key, longest, Duration.ofHours(1), longest));
+                reader.get(Setting.CAPTURE).choice(EntityCapture.Mode.class, "'entity' or 'sql'"));
     }
 
     private static TableNames tables(Config config) {

@@ -19,21 +19,21 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.spi.ApplicationLoader;
 
 /** Finds the consumers of an application and checks their methods. What is wrong fails the deployment. */
 public class InboxExtension implements Extension {
 
-    private static final Pattern CONSUMER_KEY = Pattern.compile("outbox\\.inbox\\.(.+)\\.(order|aborted-transaction)");
     private static final Pattern MESSAGE_HOOK = Pattern.compile(
             "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
 
@@ -102,14 +102,12 @@ public class InboxExtension implements Extension {
         }
         attempt(() -> RetentionAdvice.of(config));
         for (String key : config.getPropertyNames()) {
-            Matcher setting = CONSUMER_KEY.matcher(key);
-            if (setting.matches()) {
-                String consumer = setting.group(1);
+            Optional<String> ordered = Setting.INBOX_ORDER.nameIn(key);
+            String consumer = ordered.or(() -> Setting.INBOX_ABORTED_TRANSACTION.nameIn(key))
+                    .orElse(null);
+            if (consumer != null) {
                 InboxSettings settings = new InboxSettings(config);
-                attempt(
-                        setting.group(2).equals("order")
-                                ? () -> settings.order(consumer)
-                                : () -> settings.onAbort(consumer));
+                attempt(ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
                 if (!consumers().contains(consumer)) {
                     InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
                             + consumers() + "); it has an effect only on calls of Inbox.process with that name.");

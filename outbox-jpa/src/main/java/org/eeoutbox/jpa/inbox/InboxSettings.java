@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 
@@ -45,6 +46,6 @@ final class InboxSettings {
     }
 
     static String abortKey(String consumer) {
-        return "outbox.inbox." + consumer + "." + AbortPolicy.ATTRIBUTE;
+        return Setting.INBOX_ABORTED_TRANSACTION.key(consumer);
     }
 }

@@ -3,6 +3,8 @@ package org.eeoutbox.jpa.inbox;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 
 /** What happens to an event that comes out of its aggregate's order. */
 enum OrderPolicy {
@@ -21,11 +23,10 @@ enum OrderPolicy {
      * @throws OutboxConfigurationException if the value is none of these
      */
     static OrderPolicy of(Config config, String consumer) {
-        String key = "outbox.inbox." + consumer + ".order";
-        ConfigReader reader = new ConfigReader(config);
-        return reader.text(key).filter("reject-late"::equalsIgnoreCase).isPresent()
+        SettingValue order = new ConfigReader(config).get(Setting.INBOX_ORDER, consumer);
+        return order.is("reject-late")
                 ? REJECT_LATE
-                : reader.choice(key, WARN, "'warn', 'reject', 'reject-late' or 'ignore'");
+                : order.choice(OrderPolicy.class, "'warn', 'reject', 'reject-late' or 'ignore'");
     }
 
     boolean rejects(Arrival arrival) {

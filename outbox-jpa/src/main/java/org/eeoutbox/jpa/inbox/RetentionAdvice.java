@@ -6,13 +6,14 @@ import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 
 /** Whether the inbox remembers events for as long as they may come again. */
 final class RetentionAdvice {
 
-    private static final String INBOX = "outbox.inbox.retention";
-    private static final String HORIZON = "outbox.inbox.redelivery-horizon";
-    private static final String OUTBOX = "outbox.retention";
+    private static final String INBOX = Setting.INBOX_RETENTION.key();
+    private static final String HORIZON = Setting.INBOX_REDELIVERY_HORIZON.key();
+    private static final String OUTBOX = Setting.RETENTION.key();
 
     private RetentionAdvice() {}
 
@@ -24,12 +25,12 @@ final class RetentionAdvice {
      */
     static List<String> of(Config config) {
         ConfigReader reader = new ConfigReader(config);
-        Duration inbox = reader.duration(INBOX, Duration.ofDays(14));
+        Duration inbox = reader.get(Setting.INBOX_RETENTION).duration();
         List<String> sentences = new ArrayList<>();
-        if (inbox.compareTo(reader.duration(HORIZON, Duration.ZERO)) < 0) {
+        if (inbox.compareTo(reader.get(Setting.INBOX_REDELIVERY_HORIZON).duration()) < 0) {
             sentences.add(sentence(inbox, HORIZON, "the broker may deliver an event again"));
         }
-        if (inbox.compareTo(reader.duration(OUTBOX, Duration.ofDays(1))) < 0) {
+        if (inbox.compareTo(reader.get(Setting.RETENTION).duration()) < 0) {
             sentences.add(sentence(inbox, OUTBOX, "an operator may publish an event again"));
         }
         return sentences;

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.payload.ClassChecks.Findings;
 
@@ -15,7 +16,7 @@ import org.eeoutbox.jpa.payload.ClassChecks.Findings;
 public final class PayloadInspector {
 
     /** Whether a mapping problem refuses the event rather than logs a warning. */
-    public static final String STRICT_KEY = "outbox.payload.strict";
+    public static final String STRICT_KEY = Setting.PAYLOAD_STRICT.key();
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 

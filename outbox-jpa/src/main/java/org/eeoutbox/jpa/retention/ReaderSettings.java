@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.RelayMode;
 
 /**
@@ -15,11 +16,7 @@ import org.eeoutbox.spi.RelayMode;
  */
 public record ReaderSettings(String slot, String publication) {
 
-    private static final String SLOT_KEY = "outbox.external.slot";
-    private static final String PUBLICATION_KEY = "outbox.external.publication";
-
-    /** What Debezium calls it. */
-    private static final String PUBLICATION = "dbz_publication";
+    private static final String SLOT_KEY = Setting.EXTERNAL_SLOT.key();
 
     /** What PostgreSQL allows. */
     private static final Pattern SLOT = Pattern.compile("[a-z0-9_]{1,63}");
@@ -43,6 +40,7 @@ public record ReaderSettings(String slot, String publication) {
                             + " must be the name of the replication slot that the reader uses (Debezium's 'slot.name'):"
                             + " 1 to 63 lower-case letters, digits or underscores. Cleanup of published events tracks that slot.");
         }
-        return Optional.of(new ReaderSettings(slot, reader.text(PUBLICATION_KEY).orElse(PUBLICATION)));
+        return Optional.of(new ReaderSettings(
+                slot, reader.get(Setting.EXTERNAL_PUBLICATION).text()));
     }
 }

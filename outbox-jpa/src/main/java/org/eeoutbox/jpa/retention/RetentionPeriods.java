@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.retention;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.eeoutbox.internal.config.Setting;
 
 /**
  * How long rows are kept that nobody waits for.
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 public record RetentionPeriods(Duration published, Duration audit, Duration inbox, Optional<Duration> counters) {
 
-    public static final String COUNTERS_KEY = "outbox.aggregate.retention";
+    public static final String COUNTERS_KEY = Setting.AGGREGATE_RETENTION.key();
 
     /** Keeps counters forever. */
     public RetentionPeriods(Duration published, Duration audit, Duration inbox) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.jpa.jdbc.Names;
 
 /**
@@ -20,10 +21,10 @@ import org.eeoutbox.jpa.jdbc.Names;
 public record TableNames(String schema, String prefix) implements Names {
 
     /** The key of the schema. */
-    public static final String SCHEMA_KEY = "outbox.table.schema";
+    public static final String SCHEMA_KEY = Setting.TABLE_SCHEMA.key();
 
     /** The key of the prefix. */
-    public static final String PREFIX_KEY = "outbox.table.prefix";
+    public static final String PREFIX_KEY = Setting.TABLE_PREFIX.key();
 
     private static final int LONGEST_NAME = 63;
     private static final int LONGEST_PREFIX = 40;
@@ -35,7 +36,7 @@ public record TableNames(String schema, String prefix) implements Names {
             Pattern.compile("(CONSTRAINT |CREATE (?:OR REPLACE )?INDEX |FORCE INDEX \\()?\\boutbox_(\\w+)");
 
     /** The names of the scripts. */
-    public static final TableNames DEFAULT = new TableNames(null, "outbox_");
+    public static final TableNames DEFAULT = new TableNames(null, Setting.TABLE_PREFIX.fallback());
 
     /**
      * Checks the names.

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.wiring;
 
+import org.eeoutbox.internal.config.Setting;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
@@ -36,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PayaraDataSources {
 
-    static final String AUTO_COMMIT_KEY = "outbox.payara.auto-commit";
+    static final String AUTO_COMMIT_KEY = Setting.PAYARA_AUTO_COMMIT.key();
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 

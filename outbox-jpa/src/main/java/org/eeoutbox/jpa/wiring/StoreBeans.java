@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.wiring;
 
+import org.eeoutbox.internal.config.Setting;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
@@ -143,7 +144,7 @@ public class StoreBeans {
 
     private static Optional<DataSource> ownRelaySource() {
         Config config = ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class));
-        String key = "outbox.relay.datasource";
+        String key = Setting.RELAY_DATASOURCE.key();
         return new ConfigReader(config).text(key).map(name -> dataSource(key, name));
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class TenantBeans {
 
-    private static final String CDC_KEY = "outbox.cdc.url";
+    private static final String CDC_KEY = Setting.CDC_URL.key();
 
     /** For CDI. */
     protected TenantBeans() {}

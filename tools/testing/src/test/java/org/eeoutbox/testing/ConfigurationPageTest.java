@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,19 +22,22 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
-import org.eeoutbox.spi.KnownKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds docs/configuration.md against the code that reads the settings of capture, relay and consumers. */
+/** Holds docs/configuration.md against the table of settings, and against the code that reads the settings of capture, relay and consumers. */
 class ConfigurationPageTest {
 
     private static final Path DOCS = Path.of("../../docs");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(outbox\\.[^`]+)` \\|([^|]*)\\|(.*)\\|$");
     private static final Pattern DEFAULT = Pattern.compile("^ `(?!outbox\\.)([^`]+)`");
     private static final Pattern RANGE = Pattern.compile("From `([^`]+)` to `([^`]+)`");
+
+    /** Their lower limit is another setting, or their row refers to another. */
+    private static final Pattern DEPENDENT = Pattern.compile(".*(max-delay|send-timeout|>\\.attempts\\..*)");
 
     /** Other classes read these, when they need them. */
     private static final Set<String> READ_ELSEWHERE = Set.of(
@@ -71,16 +74,41 @@ class ConfigurationPageTest {
         return rows().filter(row -> RANGE.matcher(row.meaning()).find());
     }
 
+    /** The resource adapter's keys have their own page. */
     @Test
-    void everyKeyIsDocumented() throws ReflectiveOperationException, IOException {
-        Field keys = KnownKeys.class.getDeclaredField("KEYS");
-        keys.setAccessible(true);
-        String pages = Files.readString(DOCS.resolve("configuration.md")) + Files.readString(DOCS.resolve("cdc.md"));
+    void theManualHasExactlyTheKeysOfTheTable() throws IOException {
+        Stream<String> ofAdapter = Pattern.compile("(?m)(?<=^\\| `|`, `)outbox\\.cdc\\.[a-z-]+")
+                .matcher(Files.readString(DOCS.resolve("cdc.md")))
+                .results()
+                .map(MatchResult::group);
 
-        assertThat((List<?>) keys.get(null))
-                .isNotEmpty()
-                .allSatisfy(key ->
-                        assertThat(pages).containsPattern("(?m)^\\| [^|]*`" + Pattern.quote(key.toString()) + "`"));
+        assertThat(Stream.concat(settingRows().map(Row::documented), ofAdapter))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(Setting.values()).map(Setting::key).toList());
+    }
+
+    static Stream<Row> settingRows() throws IOException {
+        return rows().filter(row -> !row.documented().matches("outbox\\.(cdc|event)\\..*"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("settingRows")
+    void aRowHasTheDefaultAndTheRangeOfTheTable(Row row) {
+        Setting setting = Stream.of(Setting.values())
+                .filter(each -> each.key().equals(row.documented()))
+                .findFirst()
+                .orElseThrow();
+        Matcher fallback = DEFAULT.matcher(row.fallback());
+        Matcher range = RANGE.matcher(row.meaning());
+
+        assertThat(fallback.find() ? fallback.group(1) : "").isEqualTo(setting.fallback());
+        if (range.find()) {
+            assertThat(List.of(range.group(1), range.group(2))).containsExactly(setting.min(), setting.max());
+        } else if (DEPENDENT.matcher(row.documented()).matches()) {
+            assertThat(row.meaning()).containsAnyOf("at most `" + setting.max() + "`", "The same for");
+        } else {
+            assertThat(setting.max()).as("an undocumented limit").isEmpty();
+        }
     }
 
     @ParameterizedTest
