@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.wiring;
 
-import org.eeoutbox.internal.config.Setting;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
@@ -158,9 +158,15 @@ final class PayaraDataSources {
             return Optional.empty();
         }
         PayaraObject internal = new PayaraObject(source);
-        return requireNonNull(internal.read("mcf")).getClass().getSimpleName().startsWith("XA")
+        boolean payara = internal.has("mcf"); // GlassFish has renamed both fields.
+        return requireNonNull(internal.read(payara ? "mcf" : "managedConnectionFactoryImpl"))
+                        .getClass()
+                        .getSimpleName()
+                        .startsWith("XA")
                 ? Optional.empty()
-                : Optional.ofNullable(new PayaraObject(requireNonNull(internal.read("cm"))).read("poolInfo"));
+                : Optional.ofNullable(
+                        new PayaraObject(requireNonNull(internal.read(payara ? "cm" : "connectionManager")))
+                                .read("poolInfo"));
     }
 
     /**

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record PayaraObject(Object target) {
 
     private static final Map<Class<?>, Map<String, Method>> METHODS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, Map<String, Optional<Field>>> FIELDS = new ConcurrentHashMap<>();
 
     /** Calls the method with this name and number of parameters, whatever its visibility. */
     @Nullable
@@ -48,6 +50,10 @@ record PayaraObject(Object target) {
         }
     }
 
+    boolean has(String field) {
+        return cached(field).isPresent();
+    }
+
     void write(String field, @Nullable Object value) {
         try {
             field(field).set(target, value);
@@ -69,14 +75,25 @@ record PayaraObject(Object target) {
     }
 
     private Field field(String name) {
+        Field field =
+                cached(name).orElseThrow(() -> new IllegalStateException(target.getClass() + " has no field " + name));
+        field.setAccessible(true);
+        return field;
+    }
+
+    private Optional<Field> cached(String name) {
+        return FIELDS.computeIfAbsent(target.getClass(), type -> new ConcurrentHashMap<>())
+                .computeIfAbsent(name, this::find);
+    }
+
+    private Optional<Field> find(String name) {
         for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
-                    field.setAccessible(true);
-                    return field;
+                    return Optional.of(field);
                 }
             }
         }
-        throw new IllegalStateException(target.getClass() + " has no field " + name);
+        return Optional.empty();
     }
 }

@@ -55,14 +55,14 @@ final class PayaraResourceList extends AbstractList<Object> {
         if (instance == null) {
             // The server keeps no list for an invocation without an instance, as on a thread that a connector has
             // started.
-            invocation.call("setInstance", new Object());
+            invocation.write("instance", new Object());
         }
     }
 
     void uninstall() {
         removed = true;
         invocation.call("setResourceHandler", previous);
-        invocation.call("setInstance", instance);
+        invocation.write("instance", instance);
         if (temporary && !handles.isEmpty()) {
             listOf(invocation).addAll(handles);
         }
