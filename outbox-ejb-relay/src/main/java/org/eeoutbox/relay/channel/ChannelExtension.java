@@ -28,6 +28,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
@@ -49,6 +50,11 @@ import org.eeoutbox.spi.broker.BoundChannel;
  * What is wrong fails the deployment. A container service; not for use by applications.
  */
 public class ChannelExtension implements Extension {
+
+    // Before the fields, some of which need that API.
+    {
+        ConfigApi.require();
+    }
 
     private final Set<Outboxed> events = new HashSet<>();
     private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();

@@ -4,26 +4,46 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.host.HostLoaders;
+import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.consumer.UndiscoveredConsumers;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Fails a deployment that would store events although no EJB starts its relay. A container service; not for use by
- * applications. Names no class that needs the EJB API, which the runtime may lack.
+ * Fails a deployment that would store events although no EJB starts its relay, and warns of consumers that are no beans.
+ * A container service; not for use by applications.
+ * Names no class that needs the EJB API, which the runtime may lack.
  */
 @NullMarked
 public class RelayExtension implements Extension {
     private static final String RELAY = RelayExtension.class.getPackageName() + ".RelayTimer";
+    private static final ClassLoader OWN = RelayExtension.class.getClassLoader();
 
+    private static final String NO_EJB = "The application would store events that"
+            + " nothing publishes: the relay is a singleton EJB, and the server has not deployed it. In an EAR,"
+            + " let the EJB jar that holds the persistence unit depend on org.eeoutbox:outbox-starter-ear, and"
+            + " remove the other starters from all modules. A WAR needs Jakarta Enterprise Beans Lite (on Open"
+            + " Liberty, the feature enterpriseBeansLite-4.0), and descriptors that are not metadata-complete."
+            + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'.";
+    private static final String STALE_EJB = "The server still uses the EJB classes of an earlier deployment of this"
+            + " application, as Open Liberty does after a deployment has failed. The relay cannot start with those."
+            + " Restart the server.";
+
+    private final UndiscoveredConsumers undiscovered = new UndiscoveredConsumers();
     private volatile boolean stores;
-    private volatile boolean deployed;
-    private volatile boolean starts;
+
+    // Of all outboxes that CDI shows, since each WAR of an EAR may have one.
+    private final Set<ClassLoader> outboxes = ConcurrentHashMap.newKeySet();
+    private final Set<ClassLoader> relays = ConcurrentHashMap.newKeySet();
 
     /** For the container. */
     public RelayExtension() {}
@@ -32,32 +52,37 @@ public class RelayExtension implements Extension {
         Class<?> type = event.getBean().getBeanClass();
         if (event.getBean().getTypes().contains(Outbox.class)) {
             stores = true;
-        } else if (type == CommitSignal.class) {
+        } else if (type.getName().equals(CommitSignal.class.getName())) {
             // The test kit leaves this package out, and runs the relay itself.
-            deployed = true;
-        } else if (event instanceof ProcessSessionBean && isRelay(type.getSuperclass())) {
-            starts = true;
+            outboxes.add(type.getClassLoader());
+        } else if (event instanceof ProcessSessionBean
+                && type.getSuperclass().getName().equals(RELAY)) {
+            relays.add(type.getSuperclass().getClassLoader());
         }
     }
 
-    private static boolean isRelay(Class<?> type) {
-        return type.getName().equals(RELAY) && type.getClassLoader() == RelayExtension.class.getClassLoader();
+    void consumer(@Observes ProcessManagedBean<?> event) {
+        event.getAnnotatedBeanClass()
+                .getMethods()
+                .forEach(method -> undiscovered.add(event.getBean().getBeanClass(), method.getJavaMember()));
     }
 
     void check(@Observes AfterBeanDiscovery discovery) {
+        // Not in the test kit, where each test chooses its beans.
+        if (outboxes.contains(OWN)) {
+            undiscovered.notices().forEach(Notice::log);
+        }
         if (HostLoaders.of(RelayExtension.class).isPresent()
                 && RelayExtension.class.getResource("WarRelay.class") != null) {
             discovery.addDefinitionError(new OutboxConfigurationException("The EAR has outbox-ejb-relay twice, with"
                     + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
                     + " org.eeoutbox:outbox-ejb-relay from other dependencies, such as outbox-kafka."));
-        } else if (stores && deployed && !starts && !isOff()) {
-            discovery.addDefinitionError(new OutboxConfigurationException("The application would store events that"
-                    + " nothing publishes: the relay is a singleton EJB, and the server has not deployed it. In an EAR,"
-                    + " let the EJB jar that holds the persistence unit depend on org.eeoutbox:outbox-starter-ear, and"
-                    + " remove the other starters from all modules. A WAR needs Jakarta Enterprise Beans Lite (on Open"
-                    + " Liberty, the feature enterpriseBeansLite-4.0), and descriptors that are not metadata-complete."
-                    + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'."));
+        } else if (stores && outboxes.contains(OWN) && !relays.contains(OWN) && !isOff()) {
+            discovery.addDefinitionError(
+                    new OutboxConfigurationException(outboxes.containsAll(relays) ? NO_EJB : STALE_EJB));
         }
+        outboxes.clear();
+        relays.clear();
     }
 
     private static boolean isOff() {

@@ -26,6 +26,7 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.jpa.guard.Component;
 import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
@@ -90,6 +91,9 @@ public class Capture implements Outbox {
     void choose() {
         registry = host.registry();
         em = host.entityManager();
+        Component.TRANSACTIONS.check(registry.getClass());
+        // The application's view, since a tenant resolver may keep checkUnit from reaching the provider.
+        Component.PROVIDER.check(Capture.class);
         Instance<Object> beans = host.beans();
         trace = TraceContext.find(beans);
         headerProviders =
@@ -105,6 +109,7 @@ public class Capture implements Outbox {
     void checkUnit(PersistenceUnit unit) {
         // Not in the try: this may ask Hibernate's tenant resolver, which may throw anything without a tenant.
         Metamodel metamodel = em.getMetamodel();
+        Component.PROVIDER.check(metamodel.getClass());
         try {
             metamodel.entity(EventRow.class);
         } catch (IllegalArgumentException e) {

@@ -11,12 +11,15 @@ import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
+import java.lang.annotation.Annotation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.host.HostLoaders;
+import org.eeoutbox.jpa.guard.Component;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,9 @@ public class ModuleExtension implements Extension {
     private volatile @Nullable Bean<?> moduleBeans;
 
     /** For the container. */
-    public ModuleExtension() {}
+    public ModuleExtension() {
+        ConfigApi.require();
+    }
 
     /** Other extensions read the configuration only after all types are discovered. */
     void findHost(@Observes ProcessAnnotatedType<? extends ModuleBeans> event) {
@@ -54,7 +59,16 @@ public class ModuleExtension implements Extension {
         } else if (bean.getTypes().contains(ModuleBeans.class)) {
             moduleBeans = bean;
         }
+        if (bean.getQualifiers().stream().anyMatch(ModuleExtension::isSmallRyeKafka)) {
+            Component.SMALLRYE_KAFKA.check(bean.getBeanClass());
+        }
         MisplacedBeans.problem(bean).ifPresent(misplaced::add);
+    }
+
+    /** The server may lack the API of Reactive Messaging. */
+    private static boolean isSmallRyeKafka(Annotation qualifier) {
+        return qualifier.annotationType().getSimpleName().equals("Connector")
+                && qualifier.toString().contains("smallrye-kafka");
     }
 
     /** A WAR may have servlets and resources, but no bean. */
@@ -68,6 +82,8 @@ public class ModuleExtension implements Extension {
 
     void check(@Observes AfterBeanDiscovery discovery) {
         checkedModules.clear();
+        Component.CDI.check(discovery.getClass());
+        Component.APPLICATION.check(ModuleExtension.class);
         hostProblem()
                 .or(() -> misplaced.stream().sorted().findFirst())
                 .or(() -> WarConfiguration.problem(ApplicationLoader.of(ModuleExtension.class)))

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.wiring;
 
-import org.eeoutbox.internal.config.Setting;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
@@ -20,11 +19,13 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.RelayStatus;
+import org.eeoutbox.jpa.guard.Component;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
@@ -62,11 +63,9 @@ public class StoreBeans {
     @Produces
     @Singleton
     static JdbcStore defaultStore(StoreSettings config, JdbcStore.Shared shared) {
-        Schema schema = new Schema(
-                dataSource("jta-data-source", config.dataSource()),
-                config.schema(),
-                config.tables(),
-                config.generation());
+        DataSource source = dataSource("jta-data-source", config.dataSource());
+        Component.DATA_SOURCE.check(source.getClass());
+        Schema schema = new Schema(source, config.schema(), config.tables(), config.generation());
         return new JdbcStore(Tenants.DEFAULT_STORE, schema, StoreBeans::ownRelaySource, shared);
     }
 

@@ -1,0 +1,25 @@
+package org.eeoutbox.internal.config;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import org.junit.jupiter.api.Test;
+
+class ConfigApiTest {
+
+    @Test
+    void aServerWithoutTheApiIsToldWhatToEnable() throws Exception {
+        URL[] outboxAlone = {
+            ConfigApi.class.getProtectionDomain().getCodeSource().getLocation()
+        };
+        try (URLClassLoader loader = new URLClassLoader(outboxAlone, ClassLoader.getPlatformClassLoader())) {
+            Method require = loader.loadClass(ConfigApi.class.getName()).getMethod("require");
+
+            assertThatThrownBy(() -> require.invoke(null)).cause().hasMessageContaining("mpConfig-3.1");
+        }
+        assertThatNoException().isThrownBy(ConfigApi::require);
+    }
+}
