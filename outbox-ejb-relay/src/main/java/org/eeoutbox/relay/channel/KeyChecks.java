@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.KeyAudit;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record KeyChecks(DeploymentFacts facts) {
 
-    private static final String STRICT = "outbox.messaging.strict";
+    private static final String STRICT = Setting.MESSAGING_STRICT.key();
 
     LostConnectors lostConnectors() {
         return new LostConnectors(facts.config(), names());
@@ -31,7 +32,8 @@ record KeyChecks(DeploymentFacts facts) {
      * @throws OutboxConfigurationException instead, if the application asks for that
      */
     List<IgnoredKey> report(DeploymentPlan plan, boolean wholeApplication) {
-        boolean strict = new ConfigReader(facts.config()).flag(STRICT, false);
+        boolean strict =
+                new ConfigReader(facts.config()).get(Setting.MESSAGING_STRICT).flag();
         List<IgnoredKey> ignored = KeyAudit.run(facts.config(), channels(plan), ChannelReader.bindings()).stream()
                 .filter(each -> wholeApplication || each.kind() != IgnoredKey.Kind.CHANNEL)
                 .toList();
