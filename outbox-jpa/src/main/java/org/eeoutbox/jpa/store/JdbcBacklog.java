@@ -186,14 +186,20 @@ public final class JdbcBacklog implements Backlog {
      * has got another name.
      */
     Set<String> deserted(Set<String> served) {
-        Set<String> others = new TreeSet<>();
-        query(row -> others.add(row.getString(1)), "SELECT channel FROM outbox_channel");
-        others.removeAll(served);
+        Set<String> others = others(served);
         read(others).forEach((channel, standing) -> {
             if (standing.oldestAge().orElse(Duration.ZERO).compareTo(LONG) < 0) {
                 others.remove(channel);
             }
         });
+        return others;
+    }
+
+    /** The registered channels apart from these. */
+    Set<String> others(Set<String> served) {
+        Set<String> others = new TreeSet<>();
+        query(row -> others.add(row.getString(1)), "SELECT channel FROM outbox_channel");
+        others.removeAll(served);
         return others;
     }
 

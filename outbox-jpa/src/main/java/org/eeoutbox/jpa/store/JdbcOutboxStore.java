@@ -18,11 +18,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
@@ -56,6 +58,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final AtomicReference<ClaimReader> reader;
     private final ScheduledEvents scheduled;
     private final OpenChannels opened;
+    private final StrandedCopies stranded;
 
     /**
      * A store that has not touched the database yet.
@@ -80,6 +83,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.reader = new AtomicReference<>();
         this.scheduled = new ScheduledEvents();
         this.opened = new OpenChannels(System::nanoTime);
+        this.stranded = new StrandedCopies(System::nanoTime);
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
@@ -92,6 +96,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.reader = shared.reader;
         this.scheduled = shared.scheduled;
         this.opened = shared.opened;
+        this.stranded = shared.stranded;
     }
 
     @Override
@@ -118,7 +123,11 @@ public final class JdbcOutboxStore implements OutboxStore {
             return null;
         });
         opened.registered(channels);
-        warnOfDeserted(channels);
+        inspect(backlog -> {
+            stranded.watch(backlog.others(opened.all()));
+            stranded.check(backlog);
+            warnOfDeserted(backlog.deserted(channels));
+        });
     }
 
     /** Without its shards' rows, a channel has no work that a poll or a claim could find. */
@@ -145,19 +154,26 @@ public final class JdbcOutboxStore implements OutboxStore {
         }
     }
 
-    /** Not a reason not to start, also if they cannot be seen. */
-    private void warnOfDeserted(Set<String> served) {
+    /** Looks at the channels of others. A failure is no reason not to start or poll. */
+    private void inspect(Consumer<JdbcBacklog> check) {
         try {
-            Set<String> deserted = new JdbcBacklog(connections.pool(), schema, shards).deserted(served);
-            if (!deserted.isEmpty()) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "OUTBOX-104 Events of the channels {0} have waited for more than an hour, and this server does"
-                                + " not publish them. If no other application does, name them in outbox.channels.",
-                        deserted);
-            }
+            check.accept(new JdbcBacklog(connections.pool(), schema, shards));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not check for events of other channels.", e);
+        }
+    }
+
+    /** Parked events have a message of their own, since listing their channel would not help. */
+    private static void warnOfDeserted(Set<String> channels) {
+        List<String> deserted = channels.stream()
+                .filter(name -> ParkingChannel.parse(name).isEmpty())
+                .toList();
+        if (!deserted.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-104 Events of the channels {0} have waited for more than an hour, and this server does"
+                            + " not publish them. If no other application does, name them in outbox.channels.",
+                    deserted);
         }
     }
 
@@ -169,6 +185,9 @@ public final class JdbcOutboxStore implements OutboxStore {
     @Override
     public Set<ShardId> pending(Set<String> channels) {
         reopenIfRecreated();
+        if (stranded.isCheckDue()) {
+            inspect(stranded::check);
+        }
         SqlContext context = schema.context();
         try (Connection connection = connections.pool().getConnection()) {
             Sql sql = context.on(connection);

@@ -32,6 +32,10 @@ final class OpenChannels {
         channels.addAll(names);
     }
 
+    Set<String> all() {
+        return Set.copyOf(channels);
+    }
+
     void doubt() {
         doubted = true;
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
@@ -401,6 +402,37 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         execute("UPDATE outbox_event SET occurred_at = '2026-01-01 00:00:00'");
         assertThat(tables.deserted(Set.of("orders"))).containsExactly("renamed");
         assertThat(tables.deserted(Set.of("orders", "renamed"))).isEmpty();
+    }
+
+    /** As after a release that has renamed a consumer. Until its events are overdue, another deployment may have it. */
+    @Test
+    void parkedEventsThatNobodyRetriesAreNamedOnce() throws SQLException {
+        store.open(Set.of("orders@billing"));
+        insert("orders@billing", 3, "a", null, "x");
+        AtomicLong clock = new AtomicLong();
+        StrandedCopies stranded = new StrandedCopies(clock::get);
+        stranded.watch(Set.of("billing", "orders@billing"));
+        try (StoreLog log = new StoreLog()) {
+            execute("UPDATE outbox_event SET occurred_at = '2036-01-01 00:00:00'");
+            stranded.check(backlog());
+            execute("UPDATE outbox_event SET occurred_at = '2026-01-01 00:00:00'");
+            store(8).open(Set.of("orders", "orders@billing"));
+            pause("orders@billing", true);
+            stranded.check(backlog());
+            pause("orders@billing", false);
+            assertThat(log.lines("OUTBOX-354")).isEmpty();
+
+            assertThat(stranded.isCheckDue()).isFalse();
+            clock.set(Duration.ofMinutes(1).toNanos());
+            assertThat(stranded.isCheckDue()).isTrue();
+            stranded.check(backlog());
+            stranded.check(backlog());
+            assertThat(log.lines("OUTBOX-354")).singleElement().asString().contains("overdue", "consumer 'billing'");
+
+            store(8).open(Set.of("orders", "orders@invoicing"));
+            assertThat(log.lines("OUTBOX-354")).hasSize(2);
+            assertThat(log.lines("OUTBOX-104")).isEmpty();
+        }
     }
 
     /** Or a consumer that reads a replay would wait for what nobody sends. */

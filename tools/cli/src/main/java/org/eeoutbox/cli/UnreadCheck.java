@@ -65,10 +65,12 @@ record UnreadCheck(Sql sql) {
                                 parked.orElse(
                                         "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained.")));
             case DEGRADED ->
-                Optional.of(
-                        Finding.warning(
-                                problem,
-                                "List the events with 'outboxctl find' and 'outboxctl find --state waiting', which show the cause. Those that wait for a consumer or a tenant go on by themselves; repair, republish, skip or discard those that have failed."));
+                Optional.of(Finding.warning(
+                        problem,
+                        "List the events with 'outboxctl find' and 'outboxctl find --state waiting', which show the cause. Those that wait for a consumer or a tenant go on by themselves; repair, republish, skip or discard those that have failed."
+                                + parked.filter(any -> channel.quarantined().value() > 0)
+                                        .map(" "::concat)
+                                        .orElse("")));
             case EXTERNAL ->
                 channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
                         ? Optional.of(

@@ -123,6 +123,13 @@ class ParkedEventsTest {
     }
 
     @Test
+    void doctorNamesTheConsumerThatQuarantinedCopiesNeed() {
+        change("skip --yes orders@billing order ann " + COPY);
+
+        assertThat(run("doctor").out()).contains("Quarantined events: 1", "parked for the consumer 'billing'");
+    }
+
+    @Test
     void doctorReportsUnknownTypesButNotSlowCalls() throws SQLException {
         sql.update("UPDATE outbox_waiting SET error_kind = 'unknown-type'");
         assertThat(run("doctor").out())

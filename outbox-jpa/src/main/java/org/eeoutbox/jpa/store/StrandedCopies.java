@@ -1,0 +1,62 @@
+package org.eeoutbox.jpa.store;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.spi.Backlog;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Watches the parking channels that this deployment has no consumer for, and names each once if nobody retries its events.
+ * Another application or version on the same tables may have the consumer, and then its events do not become overdue.
+ * Thread-safe.
+ */
+@NullMarked
+final class StrandedCopies {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
+
+    /** As for {@code outboxctl doctor}. */
+    private static final Duration OVERDUE = Duration.ofMinutes(1);
+
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
+    private final LongSupplier clock;
+    private volatile long checkedAt;
+
+    StrandedCopies(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+        this.checkedAt = nanoClock.getAsLong();
+    }
+
+    /** Takes the registered channels that this deployment does not serve. */
+    void watch(Set<String> others) {
+        watched.retainAll(others);
+        others.stream().filter(name -> ParkingChannel.parse(name).isPresent()).forEach(watched::add);
+    }
+
+    /** Once a minute, and only while there is such a channel: a copy that waits for its retry becomes overdue later. */
+    boolean isCheckDue() {
+        return !watched.isEmpty() && clock.getAsLong() - checkedAt >= OVERDUE.toNanos();
+    }
+
+    void check(Backlog backlog) {
+        checkedAt = clock.getAsLong();
+        backlog.read(Set.copyOf(watched)).forEach((name, standing) -> {
+            boolean overdue = !standing.paused()
+                    && standing.oldestAge().orElse(Duration.ZERO).compareTo(OVERDUE) > 0;
+            if ((overdue || standing.quarantined() > 0) && watched.remove(name)) {
+                ParkingChannel parked = ParkingChannel.parse(name).orElseThrow();
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "OUTBOX-354 The channel '" + name + "' has parked events that are "
+                                + (overdue ? "overdue" : "quarantined") + ", and this deployment has no consumer '"
+                                + parked.consumer() + "' with 'outbox.consumer." + parked.channel()
+                                + ".on-failure=park'. Unless another one has, nothing will retry them. Restore the"
+                                + " consumer's name and the setting until the channel is drained, or discard the events.");
+            }
+        });
+    }
+}
