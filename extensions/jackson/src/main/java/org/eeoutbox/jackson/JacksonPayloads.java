@@ -20,10 +20,12 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
+import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -126,6 +128,15 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
             return event;
         } catch (IOException e) {
             Mismatches.raise(e, mapper);
+            throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
+        }
+    }
+
+    @Override
+    public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        try {
+            return new RenameSearch(mapper).find(mapper.readTree(payload), mapper.constructType(type));
+        } catch (IOException e) {
             throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
         }
     }

@@ -2,9 +2,11 @@ package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Type;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.jspecify.annotations.NullMarked;
 
 /** What the relay's dispatcher needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
@@ -27,6 +29,17 @@ public interface ConsumerSupport {
      * @return the object
      */
     Object fromJson(byte[] payload, Type type);
+
+    /**
+     * Compares a payload's property names with those of the class that it has been read as.
+     *
+     * @param payload JSON in UTF-8
+     * @param type the consumer's class
+     * @return the first object, at any depth, that looks as if a property had been renamed
+     */
+    default Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return Optional.empty();
+    }
 
     /**
      * Advances a consumer's order check past an event that it does not take, which would otherwise look like a gap.

@@ -2,6 +2,7 @@ package org.eeoutbox.internal.payload;
 
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,4 +28,15 @@ public interface InspectedSerializer extends PayloadSerializer {
      * @return a copy of the event
      */
     Object deserialize(byte[] payload, Type type);
+
+    /**
+     * Compares a payload's property names with those of the class that it has been read as.
+     *
+     * @param payload JSON in UTF-8
+     * @param type the consumer's class
+     * @return the first object, at any depth, that looks as if a property had been renamed
+     */
+    default Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return Optional.empty();
+    }
 }

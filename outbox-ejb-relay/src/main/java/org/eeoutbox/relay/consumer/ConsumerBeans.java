@@ -124,6 +124,6 @@ public final class ConsumerBeans {
                             byName(plan.channel()),
                             deserializer));
         }
-        return new Dispatcher(channels, facts.fired(), beans, config);
+        return new Dispatcher(channels, new Declarations(refined, facts, config), beans, config);
     }
 }

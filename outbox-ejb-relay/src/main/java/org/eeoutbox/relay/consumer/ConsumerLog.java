@@ -91,7 +91,11 @@ public enum ConsumerLog implements LogMessage {
     TENANT_CROWDED(
             352,
             Level.WARNING,
-            "Channel '%s' holds back the events of the tenant '%s' until some slow calls return, so that other tenants keep their threads. Set '%s', or raise '%s'.");
+            "Channel '%s' holds back the events of the tenant '%s' until some slow calls return, so that other tenants keep their threads. Set '%s', or raise '%s'."),
+    RENAMED_PROPERTY(
+            353,
+            Level.WARNING,
+            "Event %s of type '%s' lacks %s of %s, and has %s, which that class does not know. The consumer gets null, zero or an initial value instead. If a property was renamed, restore its name, or raise the version and add an Upcaster. This is logged once for the type.");
 
     private static final int MAX_TEXT = 500;
 
@@ -115,7 +119,10 @@ public enum ConsumerLog implements LogMessage {
 
     /** Ids and types come from other producers, and must not forge or flood log lines. */
     static String printable(@Nullable Object value) {
-        String text = String.valueOf(value);
-        return Log.oneLine(text.substring(0, Math.min(text.length(), MAX_TEXT)));
+        return Log.oneLine(shortened(String.valueOf(value)));
+    }
+
+    static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_TEXT));
     }
 }

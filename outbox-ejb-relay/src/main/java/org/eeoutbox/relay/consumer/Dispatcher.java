@@ -48,6 +48,7 @@ public final class Dispatcher {
     }
 
     private final Map<String, Consumers> channels;
+    private final Declarations declarations;
     private final ConsumerSupport support;
     private final EventKnowledge knowledge;
     private final Invoker invoker;
@@ -55,17 +56,14 @@ public final class Dispatcher {
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private final Set<String> warnedOfConnectJson = ConcurrentHashMap.newKeySet();
 
-    Dispatcher(
-            Map<String, Consumers> channels,
-            List<EventKnowledge.Fired> firedClasses,
-            Instance<Object> beans,
-            Config config) {
+    Dispatcher(Map<String, Consumers> channels, Declarations declarations, Instance<Object> beans, Config config) {
         if (beans.select(ConsumerSupport.class).isUnsatisfied()) {
             throw new OutboxConfigurationException("Typed consumers need outbox-jpa. Add it to the application.");
         }
         this.channels = channels;
+        this.declarations = declarations;
         this.support = beans.select(ConsumerSupport.class).get();
-        this.knowledge = new EventKnowledge(firedClasses, config, support);
+        this.knowledge = new EventKnowledge(declarations.facts().fired(), config, support);
         Requests requests = new Requests(beans);
         this.invoker = new Invoker(beans, requests, support, config);
         this.tenancy = Tenancy.of(beans, requests);
@@ -79,6 +77,18 @@ public final class Dispatcher {
     /** The names of a channel's consumers. */
     public List<String> consumers(String channel) {
         return List.copyOf(of(channel).byName().keySet());
+    }
+
+    /** The events that a consumer's methods take. */
+    public List<EventSelector.Choice> choices(String channel, String consumer) {
+        return requireNonNull(of(channel).byName().get(consumer)).stream()
+                .flatMap(each -> each.selector().choices().stream())
+                .toList();
+    }
+
+    /** What the dispatcher was planned from. */
+    public Declarations declarations() {
+        return declarations;
     }
 
     /** How a channel's consumers are served. */
@@ -121,7 +131,12 @@ public final class Dispatcher {
 
     /** Decrypts and deserializes a payload, without upcasting. A tombstone gives null. */
     public <T> @Nullable T decode(Envelope event, Class<T> type) {
-        return type.cast(invoker.decode(event, type));
+        return type.cast(invoker.decode(event, type, 0));
+    }
+
+    /** Decrypts, upcasts and deserializes a payload, as for a call. A tombstone gives null. */
+    public @Nullable Object decode(Envelope event, EventSelector.Choice choice) {
+        return invoker.decode(event, choice.javaType(), choice.version());
     }
 
     /**

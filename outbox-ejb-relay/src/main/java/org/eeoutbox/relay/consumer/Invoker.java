@@ -38,11 +38,10 @@ final class Invoker {
                         beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
                 .toList();
         this.redaction = new Redaction(protectors);
-        this.decoder = new PayloadDecoder(
-                protectors,
-                beans.select(Upcaster.class),
-                formats,
-                custom.isUnsatisfied() ? support::fromJson : custom.get());
+        PayloadDeserializer deserializer = custom.isUnsatisfied() ? support::fromJson : custom.get();
+        RenameWatch renames =
+                custom.isUnsatisfied() ? new RenameWatch(support::unmatched) : RenameWatch.of(deserializer);
+        this.decoder = new PayloadDecoder(protectors, beans.select(Upcaster.class), formats, deserializer, renames);
     }
 
     boolean isGenerated(Type type) {
@@ -55,8 +54,8 @@ final class Invoker {
     }
 
     @Nullable
-    Object decode(Envelope event, Type type) {
-        return decoder.decode(event, type, 0);
+    Object decode(Envelope event, Type type, int version) {
+        return decoder.decode(event, type, version);
     }
 
     Requests requests() {

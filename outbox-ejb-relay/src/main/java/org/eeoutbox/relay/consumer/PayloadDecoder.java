@@ -46,12 +46,23 @@ final class PayloadDecoder {
     private final Map<Step, Upcaster> upcasters = new HashMap<>();
     private final PayloadDeserializer deserializer;
     private final PayloadFormats formats;
+    private final RenameWatch renames;
 
     PayloadDecoder(
             List<PayloadProtector> protectors,
             Iterable<Upcaster> upcasters,
             PayloadFormats formats,
             PayloadDeserializer deserializer) {
+        this(protectors, upcasters, formats, deserializer, RenameWatch.of(deserializer));
+    }
+
+    PayloadDecoder(
+            List<PayloadProtector> protectors,
+            Iterable<Upcaster> upcasters,
+            PayloadFormats formats,
+            PayloadDeserializer deserializer,
+            RenameWatch renames) {
+        this.renames = renames;
         this.formats = formats;
         this.protectors = protectors;
         this.deserializer = deserializer;
@@ -99,9 +110,12 @@ final class PayloadDecoder {
         if (type.equals(byte[].class)) {
             return bytes.clone();
         }
-        return type.equals(String.class)
-                ? new String(bytes, UTF_8)
-                : parse(type, JSON_ADVICE, () -> deserializer.deserialize(bytes, type));
+        if (type.equals(String.class)) {
+            return new String(bytes, UTF_8);
+        }
+        Object read = parse(type, JSON_ADVICE, () -> deserializer.deserialize(bytes, type));
+        renames.check(event.metadata(), bytes, type, !protectors.isEmpty() && isEncrypted(event.metadata()));
+        return read;
     }
 
     boolean isEncrypted(EventMetadata event) {

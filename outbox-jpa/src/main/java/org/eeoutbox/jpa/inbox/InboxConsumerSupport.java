@@ -17,10 +17,12 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
+import org.eeoutbox.jpa.payload.RenameSearch;
 import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
@@ -64,6 +66,11 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public Object fromJson(byte[] payload, Type type) {
         return reader.read(new String(payload, UTF_8), type);
+    }
+
+    @Override
+    public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return RenameSearch.run(new String(payload, UTF_8), type);
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class JsonbPayloadReader {
             event = bind(json, type);
         } catch (RuntimeException e) {
             // The failure names the property only in a message that also quotes the value.
-            new MismatchSearch(plain).run(json, type);
+            new MismatchSearch(plain).walk(json, type);
             throw e;
         }
         Map<String, Class<?>> doubtful = plan(type).doubtful;

@@ -1,164 +1,32 @@
 package org.eeoutbox.jpa.payload;
 
-import jakarta.json.Json;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonException;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.annotation.JsonbSubtype;
-import jakarta.json.bind.annotation.JsonbTypeInfo;
-import java.io.StringReader;
-import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.lang.reflect.WildcardType;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.ValueMismatchException;
-import org.jspecify.annotations.Nullable;
 
-/** After JSON-B has failed, reads a payload value by value to find the property that is to blame. */
-record MismatchSearch(Jsonb jsonb) {
+/**
+ * After JSON-B has failed, reads a payload value by value to find the property that is to blame. The walk throws
+ * {@link ValueMismatchException} for the first value that does not fit, and returns if none is found.
+ */
+final class MismatchSearch extends PayloadWalk {
 
-    /** A property, and what the type variables of its class stand for. */
-    private record Place(Class<?> owner, String property, Map<Type, Type> variables) {
+    private final Jsonb jsonb;
 
-        ValueMismatchException mismatch(Class<?> expected) {
-            return new ValueMismatchException(owner, property, expected);
+    MismatchSearch(Jsonb jsonb) {
+        this.jsonb = jsonb;
+    }
+
+    @Override
+    void scalar(JsonValue json, Class<?> type, Place place) {
+        try {
+            jsonb.fromJson(json.toString(), type);
+        } catch (RuntimeException e) {
+            misfit(type, place);
         }
     }
 
-    /** Throws {@link ValueMismatchException} for the first value that does not fit; returns if none is found. */
-    void run(String payload, Type type) {
-        try (JsonReader reader = Json.createReader(new StringReader(payload))) {
-            if (reader.readValue() instanceof JsonObject object && !Shape.isLibrary(raw(type))) {
-                visitBean(object, type, null);
-            }
-        } catch (JsonException e) {
-            // Not JSON, so no property is to blame.
-        }
-    }
-
-    private void visit(JsonValue json, Type declared, Place place) {
-        Type type = place.variables().getOrDefault(declared, declared);
-        Class<?> raw = raw(type);
-        if (json.equals(JsonValue.NULL) || raw == Object.class || CanonicalRecords.isConverted(raw)) {
-            return;
-        }
-        if (raw == Optional.class) {
-            visit(json, argument(type, 0), place);
-        } else if (json instanceof JsonArray array && (raw.isArray() || Collection.class.isAssignableFrom(raw))) {
-            Type element = type instanceof GenericArrayType generic
-                    ? generic.getGenericComponentType()
-                    : raw.isArray() ? raw.getComponentType() : argument(type, 0);
-            array.forEach(each -> visit(each, element, place));
-        } else if (Map.class.isAssignableFrom(raw)) {
-            visitMap(json, type, place);
-        } else if (raw.isEnum() || raw.isPrimitive() || raw.isArray() || Shape.isLibrary(raw)) {
-            try {
-                jsonb.fromJson(json.toString(), raw);
-            } catch (RuntimeException e) {
-                throw place.mismatch(raw);
-            }
-        } else if (json instanceof JsonObject object) {
-            visitBean(object, type, place);
-        } else {
-            throw place.mismatch(raw);
-        }
-    }
-
-    /** JSON-B writes a map whose keys are objects as an array of entries. */
-    private void visitMap(JsonValue json, Type type, Place place) {
-        if (json instanceof JsonObject object) {
-            object.forEach((key, value) -> {
-                visit(Json.createValue(key), argument(type, 0), place);
-                visit(value, argument(type, 1), place);
-            });
-        } else if (json instanceof JsonArray entries && entries.stream().allMatch(JsonObject.class::isInstance)) {
-            for (JsonObject entry : entries.getValuesAs(JsonObject.class)) {
-                visit(entry.getOrDefault("key", JsonValue.NULL), argument(type, 0), place);
-                visit(entry.getOrDefault("value", JsonValue.NULL), argument(type, 1), place);
-            }
-        } else {
-            throw place.mismatch(raw(type));
-        }
-    }
-
-    private void visitBean(JsonObject json, Type type, @Nullable Place parent) {
-        Class<?> owner = subtype(json, raw(type), parent);
-        if (CanonicalRecords.isConverted(owner)) {
-            return;
-        }
-        Map<Type, Type> variables = new HashMap<>();
-        bind(type, parent == null ? Map.of() : parent.variables(), variables);
-        for (Class<?> each = owner; each != null; each = each.getSuperclass()) {
-            bind(each.getGenericSuperclass(), variables, variables);
-        }
-        for (Property property : Property.of(owner)) {
-            String name = Mutators.writtenName(property);
-            JsonValue value = json.get(name);
-            if (value == null
-                    || property.isTransient()
-                    || property.annotations.stream().anyMatch(CanonicalRecords::converts)) {
-                continue;
-            }
-            Place place = new Place(owner, name, variables);
-            if (property.getter != null) {
-                visit(value, property.getter.getGenericReturnType(), place);
-            } else if (property.field != null && property.isVisible()) {
-                visit(value, property.field.getGenericType(), place);
-            }
-        }
-    }
-
-    private static Class<?> subtype(JsonObject json, Class<?> type, @Nullable Place parent) {
-        JsonbTypeInfo info = type.getAnnotation(JsonbTypeInfo.class);
-        if (info == null) {
-            return type;
-        }
-        String key = info.key().isEmpty() ? JsonbTypeInfo.DEFAULT_KEY_NAME : info.key();
-        Optional<JsonbSubtype> named = Stream.of(info.value())
-                .filter(subtype -> subtype.alias().equals(json.getString(key, null)))
-                .findFirst();
-        if (named.isEmpty() && json.containsKey(key) && parent != null) {
-            throw parent.mismatch(type);
-        }
-        return named.filter(subtype -> subtype.type() != type)
-                .<Class<?>>map(subtype -> subtype(json, subtype.type(), parent))
-                .orElse(type);
-    }
-
-    private static void bind(@Nullable Type type, Map<Type, Type> outer, Map<Type, Type> variables) {
-        if (type instanceof ParameterizedType generic) {
-            TypeVariable<?>[] parameters = raw(generic).getTypeParameters();
-            for (int i = 0; i < parameters.length; i++) {
-                Type argument = generic.getActualTypeArguments()[i];
-                variables.put(parameters[i], outer.getOrDefault(argument, argument));
-            }
-        }
-    }
-
-    private static Type argument(Type type, int index) {
-        List<Type> arguments =
-                type instanceof ParameterizedType generic ? List.of(generic.getActualTypeArguments()) : List.of();
-        Type argument = index < arguments.size() ? arguments.get(index) : Object.class;
-        return argument instanceof WildcardType wildcard ? wildcard.getUpperBounds()[0] : argument;
-    }
-
-    /** Object for a type variable that nothing binds. */
-    private static Class<?> raw(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            return raw(generic.getRawType());
-        } else if (type instanceof GenericArrayType) {
-            return Object[].class;
-        }
-        return type instanceof Class<?> plain ? plain : Object.class;
+    @Override
+    void misfit(Class<?> expected, Place place) {
+        throw new ValueMismatchException(place.owner(), place.property(), expected);
     }
 }

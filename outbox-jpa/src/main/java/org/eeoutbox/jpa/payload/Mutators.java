@@ -95,6 +95,18 @@ record Mutators(PropertyVisibilityStrategy writing) implements PropertyVisibilit
                                 .equals(writtenName(property)));
     }
 
+    /** The JSON names that setters and creators take, which need not be those of any field or getter. */
+    static List<String> acceptedNames(Class<?> type) {
+        return Stream.concat(
+                        Stream.of(type.getMethods())
+                                .filter(method -> method.getName().startsWith("set") && method.getParameterCount() == 1)
+                                .map(setter -> jsonName(setter, beanName(setter))),
+                        creators(type)
+                                .flatMap(creator -> Stream.of(creator.getParameters()))
+                                .map(parameter -> jsonName(parameter, parameter.getName())))
+                .toList();
+    }
+
     static boolean hasCreator(Class<?> type) {
         return creators(type).findAny().isPresent();
     }

@@ -35,6 +35,14 @@ final class GettingStarted {
         return String.join("", blocks(page(), "properties")).replace("localhost:9092", bootstrapServers);
     }
 
+    /** The dependency that the page's test needs. */
+    static String testKit() throws IOException {
+        return blocks(page(), "xml").stream()
+                .filter(block -> block.contains("outbox-testing"))
+                .findFirst()
+                .orElseThrow();
+    }
+
     static List<String> blocks(String markdown, String languages) {
         return Pattern.compile("(?ms)^```(?:" + languages + ")\n(.*?)^```")
                 .matcher(markdown)

@@ -178,15 +178,21 @@ class PublishedArtifactsIT {
 
     @Test
     void theTestKitIsOneMoreDependency() throws Exception {
-        String kit = "<dependency><groupId>org.eeoutbox</groupId><artifactId>outbox-testing</artifactId><version>"
-                + VERSION + "</version><scope>test</scope></dependency>";
+        String kit = GettingStarted.testKit();
         Path project = create(pom -> pom.replace("</dependencies>", kit + "</dependencies>"));
         Files.copy(
                 Path.of("src/test/resources/OrdersTest.java.txt"),
                 Files.createDirectories(project.resolve("src/test/java/shop")).resolve("OrdersTest.java"));
 
+        for (String file : List.of("src/test/java/shop/ContractTest.java", "outbox-contract.json")) {
+            Files.copy(GettingStarted.QUICKSTART.resolve(file), project.resolve(file));
+        }
+
         installed.run(project, "test");
 
+        assertThat(project.resolve("target/surefire-reports/shop.ContractTest.txt"))
+                .content()
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         assertThat(project.resolve("target/surefire-reports/shop.OrdersTest.txt"))
                 .content()
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
@@ -245,6 +251,9 @@ class PublishedArtifactsIT {
     private static Path create(UnaryOperator<String> editPom) throws IOException {
         Path project = Files.createTempDirectory(directory, "shop");
         for (Map.Entry<String, String> file : GettingStarted.files().entrySet()) {
+            if (file.getKey().startsWith("src/test/")) {
+                continue;
+            }
             Path path = project.resolve(file.getKey());
             Files.createDirectories(path.getParent());
             Files.writeString(path, path.endsWith("pom.xml") ? editPom.apply(file.getValue()) : file.getValue());

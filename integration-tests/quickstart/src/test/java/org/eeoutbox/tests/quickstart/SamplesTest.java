@@ -15,12 +15,16 @@ class SamplesTest {
     void gettingStartedShowsEveryFileOfTheQuickstart() throws IOException {
         Map<String, String> compiled = new TreeMap<>();
         Path root = GettingStarted.QUICKSTART;
-        try (Stream<Path> sources = Files.walk(root.resolve("src/main"))) {
+        try (Stream<Path> sources = Files.walk(root.resolve("src"))) {
             for (Path file : sources.filter(Files::isRegularFile).toList()) {
                 compiled.put(root.relativize(file).toString(), Files.readString(file));
             }
         }
-        compiled.put("pom.xml", Files.readString(root.resolve("pom.xml")));
+        // The page adds the test kit in a later step.
+        String kit = GettingStarted.testKit().indent(4);
+        String pom = Files.readString(root.resolve("pom.xml"));
+        assertThat(pom).contains(kit);
+        compiled.put("pom.xml", pom.replace(kit, ""));
 
         assertThat(GettingStarted.files()).containsExactlyInAnyOrderEntriesOf(compiled);
     }

@@ -63,14 +63,20 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
         OutboxMessage.Builder message = foreign(channel, requireNonNullElse(choice.type(), eventClass.getName()))
                 .version(Math.max(1, choice.version()));
         Optional.ofNullable(choice.subtype()).ifPresent(subtype -> message.header(Outboxed.SUBTYPE_HEADER, subtype));
-        Instance<PayloadSerializer> custom = beans.select(PayloadSerializer.class);
-        Optional<PayloadFormat> format = formats.forWriting(eventClass, channel, config);
-        if (format.isEmpty() && custom.isUnsatisfied()) {
-            return message.json(JsonbPayloadSerializer.jsonb().toJson(event)).build();
-        }
-        PayloadSerializer serializer = format.isPresent() ? format.get() : custom.get();
+        PayloadSerializer serializer = serializer(channel, eventClass);
         Optional.ofNullable(serializer.serialize(event)).ifPresent(message::payload);
         return message.contentType(serializer.contentType()).build();
+    }
+
+    /** As capture chooses it, but without encryption. */
+    PayloadSerializer serializer(String channel, Class<?> eventClass) {
+        Optional<PayloadFormat> format =
+                PayloadFormats.load(ApplicationLoader.of(EventCodec.class)).forWriting(eventClass, channel, config);
+        if (format.isPresent()) {
+            return format.get();
+        }
+        Instance<PayloadSerializer> custom = beans.select(PayloadSerializer.class);
+        return custom.isUnsatisfied() ? new JsonbPayloadSerializer() : custom.get();
     }
 
     static OutboxMessage.Builder foreign(String channel, String type) {

@@ -1,6 +1,7 @@
 package org.eeoutbox.testing.junit;
 
 import jakarta.enterprise.inject.Instance;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -306,6 +307,28 @@ public final class TestOutbox {
      */
     public void inRolledBackTransaction(Runnable work) {
         tenant.run(() -> transactions.runAndRollBack(work));
+    }
+
+    /**
+     * Compares the application with a file in its repository, which records its event types, versions, channels, JSON
+     * fields, consumer names and groups. A change fails if it would lose, misread or repeat events that are stored or in
+     * flight. Additions pass, and so does a new version whose upcaster converts the recorded payloads.
+     *
+     * <pre>{@code
+     * outbox.assertContract(Path.of("outbox-contract.json"), new OrderPlaced(new UUID(0, 1), new BigDecimal("19.99")));
+     * }</pre>
+     *
+     * <p>With the system property {@code updateOutboxContract}, it writes the file instead, and so accepts every change.
+     *
+     * @param file the contract; Maven and Gradle resolve a relative path against the module's folder
+     * @param samples at least one event of each class that the application publishes or consumes as JSON, with a value in
+     *     every field. They are written to the file unencrypted
+     * @throws AssertionError for an incompatible change, or if the file or a sample is missing
+     * @throws IllegalArgumentException if a sample is not one of the application's events
+     */
+    public void assertContract(Path file, Object... samples) {
+        List<Object> events = List.of(samples);
+        new ContractCheck(file, new ApplicationContract(codec, relay.channels(), events), events).run();
     }
 
     /**

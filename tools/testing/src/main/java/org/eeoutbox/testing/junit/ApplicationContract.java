@@ -1,0 +1,233 @@
+package org.eeoutbox.testing.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.json.Json;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonValue;
+import java.io.ByteArrayInputStream;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.EventSelector;
+import org.eeoutbox.relay.consumer.EventSelector.Choice;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.Channels;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.spi.MappedEvent;
+import org.eeoutbox.spi.Upcaster;
+import org.eeoutbox.testing.junit.Contract.Consumer;
+import org.eeoutbox.testing.junit.Contract.Event;
+import org.eeoutbox.testing.junit.Contract.Published;
+
+/** Derives the deployed application's contract from its plan and from samples, and lets its consumers read old payloads. */
+final class ApplicationContract {
+
+    /** What a consumer's class makes of a payload. */
+    record Reading(JsonValue upcast, Optional<JsonValue> rewritten) {}
+
+    /** One class that a consumer takes. */
+    record Reader(String consumer, String channel, Choice choice, Event event) {}
+
+    private final EventCodec codec;
+    private final Dispatcher dispatcher;
+    private final List<Object> samples;
+    private final List<Reader> readers = new ArrayList<>();
+    private final Set<Class<?>> known = new HashSet<>();
+    private final Set<String> withoutSample = new TreeSet<>();
+    private final Contract contract;
+
+    /** The channels are those of the application's relay. */
+    ApplicationContract(EventCodec codec, Set<String> channels, List<Object> samples) {
+        this.codec = codec;
+        this.dispatcher = codec.dispatcher();
+        this.samples = samples;
+        this.contract = new Contract(
+                published(channels), consumers(), dispatcher.declarations().groups());
+        for (Object sample : samples) {
+            if (!known.contains(classOf(sample))) {
+                throw new IllegalArgumentException("The application neither publishes nor consumes events of "
+                        + classOf(sample).getName() + ". Remove that sample.");
+            }
+        }
+        if (!withoutSample.isEmpty()) {
+            throw new AssertionError("The contract needs a sample of " + String.join(", ", withoutSample)
+                    + ". Pass one of each to assertContract, with a value in every field.");
+        }
+    }
+
+    Contract contract() {
+        return contract;
+    }
+
+    private List<Published> published(Set<String> channels) {
+        Set<Class<?>> classes = new LinkedHashSet<>(dispatcher.declarations().fired());
+        MappedEvent.all(codec.config()).forEach(mapped -> classes.add(load(mapped.className())));
+        // Subclasses, and events that a BeanManager fires, show only in the samples.
+        samples.stream()
+                .map(ApplicationContract::classOf)
+                .filter(type -> channelOf(type).filter(channels::contains).isPresent())
+                .forEach(classes::add);
+        return classes.stream()
+                .flatMap(type -> EventSelector.of(type, codec.config()).choices().stream())
+                .distinct()
+                .filter(choice -> isConcrete(classOf(choice)))
+                .flatMap(choice -> channelOf(classOf(choice)).stream()
+                        .map(channel -> new Published(channel, event(channel, choice))))
+                .toList();
+    }
+
+    private Optional<String> channelOf(Class<?> type) {
+        List<MappedEvent> mapped = MappedEvent.all(codec.config());
+        return EventClasses.hierarchy(type).stream()
+                .flatMap(each -> each.isAnnotationPresent(Outboxed.class)
+                        ? Stream.of(Channels.of(each.getAnnotation(Outboxed.class), codec.config()))
+                        : mapped.stream()
+                                .filter(mapping -> mapping.className().equals(each.getName()))
+                                .map(mapping -> Channels.of(mapping, codec.config())))
+                .findFirst();
+    }
+
+    private List<Consumer> consumers() {
+        List<Consumer> consumers = new ArrayList<>();
+        Set<String> untyped = new TreeSet<>();
+        codec.beans().select(InboxCounts.class).forEach(inbox -> untyped.addAll(inbox.consumers()));
+        for (String channel : new TreeSet<>(dispatcher.channels())) {
+            for (String name : dispatcher.consumers(channel)) {
+                List<Reader> own = dispatcher.choices(channel, name).stream()
+                        .filter(choice ->
+                                isConcrete(classOf(choice)) || !classOf(choice).isSealed() || choice.type() == null)
+                        .map(choice -> new Reader(name, channel, choice, event(channel, choice)))
+                        .toList();
+                readers.addAll(own);
+                consumers.add(new Consumer(
+                        name, channel, own.stream().map(Reader::event).toList()));
+                untyped.remove(name);
+            }
+        }
+        untyped.forEach(name -> consumers.add(new Consumer(name, "", List.of())));
+        return consumers;
+    }
+
+    private Event event(String channel, Choice choice) {
+        Class<?> type = classOf(choice);
+        boolean ofApplication = !type.isArray() && !type.getName().matches("(java|jakarta)\\..*");
+        String contentType = ofApplication ? codec.serializer(channel, type).contentType() : Contract.JSON;
+        boolean json = contentType.matches("(?i)[^;]*json\\s*(;.*)?");
+        // JSON-B's polymorphism reads an abstract class as one of its subclasses.
+        List<Object> own = samples.stream()
+                .filter(sample ->
+                        ofApplication && (isConcrete(type) ? classOf(sample) == type : type.isInstance(sample)))
+                .toList();
+        own.forEach(sample -> known.add(classOf(sample)));
+        if (json && ofApplication && isConcrete(type) && own.isEmpty()) {
+            withoutSample.add(type.getName());
+        }
+        return new Event(
+                requireNonNullElse(choice.type(), Contract.ANY_TYPE),
+                requireNonNullElse(choice.subtype(), ""),
+                choice.version(),
+                json ? Contract.JSON : contentType,
+                json
+                                && (isConcrete(type)
+                                        || choice.type() == null
+                                        || channelOf(type).isEmpty())
+                        ? own.stream()
+                                .flatMap(sample -> write(channel, sample).stream())
+                                .toList()
+                        : List.of());
+    }
+
+    /** The classes through which a consumer would get such events today: the exact ones, or else the wider ones. */
+    List<Reader> readers(Consumer consumer, Event event) {
+        List<Reader> own = readers.stream()
+                .filter(each -> each.consumer().equals(consumer.name())
+                        && each.channel().equals(consumer.channel()))
+                .toList();
+        List<Reader> exact =
+                own.stream().filter(each -> each.event().isSameType(event)).toList();
+        return !exact.isEmpty()
+                ? exact
+                : own.stream()
+                        .filter(each -> each.event().type().equals(Contract.ANY_TYPE)
+                                || (each.event().type().equals(event.type())
+                                        && each.event().subtype().isEmpty()))
+                        .toList();
+    }
+
+    /** Takes a payload through the upcasters and the deserializer, as a delivery does, and throws what those throw. */
+    Reading read(Reader reader, Event recorded, JsonValue payload) {
+        Envelope event = EventCodec.envelope(EventCodec.foreign(reader.channel(), recorded.type())
+                .version(Math.max(1, recorded.version()))
+                .json(payload.toString())
+                .build());
+        Choice asBytes = new Choice(null, null, reader.choice().version(), byte[].class);
+        JsonValue upcast = parse((byte[]) requireNonNull(dispatcher.decode(event, asBytes)));
+        return new Reading(
+                upcast,
+                reader.event().samples().isEmpty()
+                        ? Optional.empty()
+                        : Optional.ofNullable(dispatcher.decode(event, reader.choice()))
+                                .flatMap(read -> write(reader.channel(), read)));
+    }
+
+    /** The first version from which no upcaster leads on towards a reader's. */
+    Optional<Integer> missingUpcaster(Event recorded, Reader reader) {
+        return IntStream.range(recorded.version(), reader.event().version())
+                .filter(from -> from > 0
+                        && codec.beans().select(Upcaster.class).stream()
+                                .noneMatch(each -> each.type().equals(recorded.type()) && each.fromVersion() == from))
+                .boxed()
+                .findFirst();
+    }
+
+    /** Empty for a tombstone. */
+    private Optional<JsonValue> write(String channel, Object event) {
+        return Optional.ofNullable(codec.serializer(channel, classOf(event)).serialize(event))
+                .map(ApplicationContract::parse);
+    }
+
+    private static JsonValue parse(byte[] payload) {
+        try (JsonReader reader =
+                Json.createReaderFactory(null).createReader(new ByteArrayInputStream(payload), UTF_8)) {
+            return reader.readValue();
+        }
+    }
+
+    private static boolean isConcrete(Class<?> type) {
+        return type.isEnum() || !Modifier.isAbstract(type.getModifiers());
+    }
+
+    private static Class<?> classOf(Object sample) {
+        return sample instanceof Enum<?> constant ? constant.getDeclaringClass() : sample.getClass();
+    }
+
+    private static Class<?> classOf(Choice choice) {
+        return (choice.javaType() instanceof ParameterizedType generic ? generic.getRawType() : choice.javaType())
+                        instanceof Class<?> plain
+                ? plain
+                : Object.class;
+    }
+
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName(name, false, ApplicationLoader.of(ApplicationContract.class));
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("The deployment has loaded " + name + " before.", e);
+        }
+    }
+}

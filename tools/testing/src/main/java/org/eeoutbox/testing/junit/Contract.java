@@ -1,0 +1,58 @@
+package org.eeoutbox.testing.junit;
+
+import jakarta.json.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What stored and in-flight events rely on: either as the application is now, or as its file has recorded it.
+ *
+ * @param groups by channel
+ */
+record Contract(List<Published> published, List<Consumer> consumers, Map<String, Set<String>> groups) {
+
+    /** The type of a consumer that takes every event of its channel. */
+    static final String ANY_TYPE = "*";
+
+    /** The format of payloads whose fields are compared. */
+    static final String JSON = "json";
+
+    /**
+     * One class of events.
+     *
+     * @param subtype empty unless a supertype declares the event
+     * @param version 0 for a consumer that reads every version as it is
+     * @param format {@link #JSON}, or else a content type
+     * @param samples payloads; none unless they are JSON and the class is the application's
+     */
+    record Event(String type, String subtype, int version, String format, List<JsonValue> samples) {
+
+        boolean isSameType(Event other) {
+            return type.equals(other.type) && subtype.equals(other.subtype);
+        }
+
+        Event as(int other) {
+            return new Event(type, subtype, other, format, samples);
+        }
+
+        String name() {
+            return (type.equals(ANY_TYPE) ? "any type" : "'" + type + "'")
+                    + (subtype.isEmpty() ? "" : " (" + subtype + ")");
+        }
+    }
+
+    record Published(String channel, Event event) {}
+
+    /** The channel is empty for an {@code @Idempotent} method that the outbox does not call. */
+    record Consumer(String name, String channel, List<Event> reads) {
+
+        boolean isSame(Consumer other) {
+            return name.equals(other.name) && channel.equals(other.channel);
+        }
+
+        String description() {
+            return "consumer '" + name + "'" + (channel.isEmpty() ? "" : " of the channel '" + channel + "'");
+        }
+    }
+}

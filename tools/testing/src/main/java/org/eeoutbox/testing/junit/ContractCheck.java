@@ -1,0 +1,83 @@
+package org.eeoutbox.testing.junit;
+
+import jakarta.json.JsonException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.log.Log;
+
+/** Compares an application with its contract file, or rewrites the file. */
+record ContractCheck(Path path, ApplicationContract application, List<Object> samples) {
+
+    /** Not below {@code outbox.}, where the deployment would report it as an unknown setting. */
+    static final String UPDATE = "updateOutboxContract";
+
+    private static final String SWITCH = "run this test with -D" + UPDATE;
+    private static final System.Logger LOG = Log.named("org.eeoutbox.testing");
+    private static final Contract NONE = new Contract(List.of(), List.of(), Map.of());
+
+    void run() {
+        String value = System.getProperty(UPDATE, "false").strip();
+        if (!value.matches("(?i)|true|false")) {
+            throw new IllegalArgumentException("-D" + UPDATE + " is '" + value + "'. Write true or false.");
+        }
+        if (value.equalsIgnoreCase("false")) {
+            compare();
+        } else {
+            rewrite();
+        }
+        Set<String> unset = UnsetFields.of(samples);
+        if (!unset.isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "OUTBOX-356 The contract does not cover {0}: null or empty in every sample. Give each a value.",
+                    String.join(", ", unset));
+        }
+    }
+
+    private void compare() {
+        if (!Files.exists(path)) {
+            throw new AssertionError("The contract " + path.toAbsolutePath() + " does not exist. To create it, "
+                    + SWITCH + ", and commit the file.");
+        }
+        ContractChanges changes = new ContractChanges(recorded(), application);
+        if (!changes.problems().isEmpty()) {
+            throw new AssertionError("The application breaks its contract, " + path + ":\n"
+                    + changes.problems().stream()
+                            .map(problem -> "- " + problem + "\n")
+                            .collect(Collectors.joining())
+                    + "If no stored or in-flight event is affected, " + SWITCH + " to accept the change.");
+        }
+        if (changes.hasAdditions()) {
+            LOG.log(
+                    Level.WARNING,
+                    "OUTBOX-355 The application is compatible with {0}, but has additions that the file does not"
+                            + " protect yet. To record them, {1}.",
+                    path,
+                    SWITCH);
+        }
+    }
+
+    private void rewrite() {
+        ContractChanges changes = new ContractChanges(Files.exists(path) ? recorded() : NONE, application);
+        new ContractFile(path).write(changes.updated());
+        changes.problems()
+                .forEach(problem -> LOG.log(Level.WARNING, "OUTBOX-357 Accepted an incompatible change: {0}", problem));
+    }
+
+    /** A rewrite does not replace a damaged file either, which may have the only samples of earlier versions. */
+    private Contract recorded() {
+        try {
+            return new ContractFile(path).read();
+        } catch (JsonException e) {
+            throw new AssertionError(
+                    path + " is not a valid contract. Restore it from version control, or delete it and " + SWITCH
+                            + ". Cause: " + e.getMessage(),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package org.eeoutbox.testing.junit;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonException;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.json.JsonWriter;
+import jakarta.json.stream.JsonGenerator;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.eeoutbox.testing.junit.Contract.Consumer;
+import org.eeoutbox.testing.junit.Contract.Event;
+import org.eeoutbox.testing.junit.Contract.Published;
+
+/** A contract as indented JSON, sorted so that a change gives a small diff. Users keep these files, so only add to the format. */
+record ContractFile(Path path) {
+
+    private static final JsonString AS_PUBLISHED = Json.createValue("as published");
+    private static final Comparator<Event> EVENTS =
+            Comparator.comparing(Event::type).thenComparing(Event::subtype).thenComparingInt(Event::version);
+
+    /** Throws {@link JsonException} if the file is no contract. */
+    Contract read() {
+        try (JsonReader reader =
+                Json.createReader(new StringReader(Files.readString(path).replace("\uFEFF", "")))) {
+            JsonObject json = reader.readObject();
+            List<Published> published = objects(json, "published").stream()
+                    .map(each -> new Published(text(each, "channel"), event(each, List.of())))
+                    .toList();
+            List<Consumer> consumers = objects(json, "consumers").stream()
+                    .map(each -> new Consumer(
+                            text(each, "name"),
+                            each.getString("channel", ""),
+                            objects(each, "reads").stream()
+                                    .map(read -> event(read, published))
+                                    .toList()))
+                    .toList();
+            Map<String, Set<String>> groups = new TreeMap<>();
+            member(json, "groups")
+                    .asJsonObject()
+                    .forEach((channel, names) -> groups.put(
+                            channel, new TreeSet<>(names.asJsonArray().getValuesAs(JsonString::getString))));
+            return new Contract(published, consumers, groups);
+        } catch (ClassCastException e) {
+            throw new JsonException("A value has the wrong JSON type.", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + path.toAbsolutePath(), e);
+        }
+    }
+
+    private static Event event(JsonObject json, List<Published> published) {
+        Event event = new Event(
+                text(json, "type"),
+                json.getString("subtype", ""),
+                json.getInt("version", 0),
+                json.getString("format", Contract.JSON),
+                json.get("samples") instanceof JsonArray samples ? samples : List.of());
+        if (!AS_PUBLISHED.equals(json.get("samples"))) {
+            return event;
+        }
+        return published.stream()
+                .map(Published::event)
+                .filter(each -> EVENTS.compare(each, event) == 0)
+                .findFirst()
+                .orElseThrow(() -> new JsonException("The published samples of " + event.name() + " are missing."));
+    }
+
+    private static List<JsonObject> objects(JsonObject json, String name) {
+        return member(json, name).asJsonArray().getValuesAs(JsonValue::asJsonObject);
+    }
+
+    private static String text(JsonObject json, String name) {
+        return ((JsonString) member(json, name)).getString();
+    }
+
+    private static JsonValue member(JsonObject json, String name) {
+        JsonValue value = json.get(name);
+        if (value == null) {
+            throw new JsonException("The member '" + name + "' is missing.");
+        }
+        return value;
+    }
+
+    void write(Contract contract) {
+        JsonArrayBuilder published = Json.createArrayBuilder();
+        List<Published> sorted = contract.published().stream()
+                .sorted(Comparator.comparing(Published::event, EVENTS).thenComparing(Published::channel))
+                .toList();
+        sorted.forEach(each -> published.add(
+                Json.createObjectBuilder().add("channel", each.channel()).addAll(json(each.event(), List.of()))));
+        JsonArrayBuilder consumers = Json.createArrayBuilder();
+        contract.consumers().stream()
+                .sorted(Comparator.comparing(Consumer::channel).thenComparing(Consumer::name))
+                .forEach(each -> consumers.add(json(each, sorted)));
+        JsonObjectBuilder groups = Json.createObjectBuilder();
+        contract.groups().forEach((channel, names) -> groups.add(channel, Json.createArrayBuilder(names)));
+        StringWriter text = new StringWriter();
+        try (JsonWriter writer = Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true))
+                .createWriter(text)) {
+            writer.write(Json.createObjectBuilder()
+                    .add("published", published)
+                    .add("consumers", consumers)
+                    .add("groups", groups)
+                    .build());
+        }
+        try {
+            Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
+            Files.writeString(path, text.toString().strip() + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + path.toAbsolutePath(), e);
+        }
+    }
+
+    private static JsonObjectBuilder json(Consumer consumer, List<Published> published) {
+        JsonObjectBuilder json = Json.createObjectBuilder().add("name", consumer.name());
+        if (!consumer.channel().isEmpty()) {
+            json.add("channel", consumer.channel());
+        }
+        JsonArrayBuilder reads = Json.createArrayBuilder();
+        consumer.reads().stream().distinct().sorted(EVENTS).forEach(each -> reads.add(json(each, published)));
+        return json.add("reads", reads);
+    }
+
+    private static JsonObjectBuilder json(Event event, List<Published> published) {
+        JsonObjectBuilder json = Json.createObjectBuilder().add("type", event.type());
+        if (!event.subtype().isEmpty()) {
+            json.add("subtype", event.subtype());
+        }
+        if (event.version() != 0) {
+            json.add("version", event.version());
+        }
+        if (!event.format().equals(Contract.JSON)) {
+            json.add("format", event.format());
+        }
+        if (!event.samples().isEmpty()) {
+            boolean asPublished = published.stream()
+                    .map(Published::event)
+                    .filter(each -> EVENTS.compare(each, event) == 0)
+                    .limit(1)
+                    .anyMatch(event::equals);
+            JsonArrayBuilder samples = Json.createArrayBuilder();
+            event.samples().forEach(samples::add);
+            json.add("samples", asPublished ? AS_PUBLISHED : samples.build());
+        }
+        return json;
+    }
+}

@@ -1,0 +1,97 @@
+package org.eeoutbox.testing.junit;
+
+import jakarta.json.JsonArray;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The fields of some payloads, by paths such as {@code lines[].price}. A null counts as absent. Immutable. */
+final class JsonFields {
+
+    private record Field(String parent, Set<String> kinds, Set<Object> values) {}
+
+    private static final String ROOT = "";
+
+    private final Map<String, Field> fields = new TreeMap<>();
+
+    JsonFields(List<JsonValue> payloads) {
+        payloads.forEach(payload -> add(ROOT, ROOT, payload));
+    }
+
+    private void add(String parent, String path, JsonValue json) {
+        if (json.equals(JsonValue.NULL)) {
+            return;
+        }
+        Field field = fields.computeIfAbsent(path, any -> new Field(parent, new TreeSet<>(), new HashSet<>()));
+        if (json instanceof JsonObject object) {
+            field.kinds.add("an object");
+            object.forEach((name, value) -> add(path, path.equals(ROOT) ? name : path + "." + name, value));
+        } else if (json instanceof JsonArray array) {
+            field.kinds.add("an array");
+            array.forEach(element -> add(path, path + "[]", element));
+        } else if (json instanceof JsonNumber number) {
+            field.kinds.add("a number");
+            field.values.add(number.bigDecimalValue().stripTrailingZeros());
+        } else {
+            field.kinds.add(json instanceof JsonString ? "a string" : "a boolean");
+            field.values.add(json);
+        }
+    }
+
+    /** The outermost fields that the other payloads lack. */
+    List<String> notIn(JsonFields other) {
+        return fields.entrySet().stream()
+                .filter(each ->
+                        !other.fields.containsKey(each.getKey()) && other.fields.containsKey(each.getValue().parent))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Those among {@link #notIn} in whose object the other payloads have a field that these lack. */
+    List<String> replacedIn(JsonFields other) {
+        Set<String> parents = new HashSet<>();
+        List<String> added = other.notIn(this);
+        other.fields.forEach((path, field) -> {
+            if (added.contains(path)) {
+                parents.add(field.parent);
+            }
+        });
+        List<String> removed = notIn(other);
+        return fields.entrySet().stream()
+                .filter(each -> removed.contains(each.getKey()) && parents.contains(each.getValue().parent))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Such as "'total' was a number and is now a string". */
+    List<String> retypedIn(JsonFields other) {
+        return fields.entrySet().stream()
+                .<String>mapMulti((each, found) -> {
+                    Field now = other.fields.get(each.getKey());
+                    if (now != null && !now.kinds.containsAll(each.getValue().kinds)) {
+                        found.accept((each.getKey().equals(ROOT) ? "the payload" : "'" + each.getKey() + "'") + " was "
+                                + String.join(" or ", each.getValue().kinds) + " and is now "
+                                + String.join(" or ", now.kinds));
+                    }
+                })
+                .toList();
+    }
+
+    /** The fields that both have, and of which the other payloads have lost a value. */
+    List<String> changedIn(JsonFields other) {
+        return fields.entrySet().stream()
+                .filter(each -> {
+                    Field now = other.fields.get(each.getKey());
+                    return now != null && !now.values.containsAll(each.getValue().values);
+                })
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
