@@ -15,7 +15,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record KnownAttributes(Set<String> outgoing, Set<String> incoming, boolean complete) {
 
-    /** Copies the sets. */
+    /**
+     * Copies the sets.
+     *
+     * @param outgoing copied
+     * @param incoming copied
+     * @param complete whether the connector reads no others
+     */
     public KnownAttributes {
         outgoing = Set.copyOf(outgoing);
         incoming = Set.copyOf(incoming);

@@ -100,7 +100,8 @@ record OverviewQuery(Sql sql, Instant now) {
             return Optional.empty();
         }
         if (oldest.waiting().filter(OverviewQuery::isRequested).isPresent()) {
-            return Optional.of("An event that waits at its consumer's request, or for its tenant, is " + lag.toSeconds() + " s old.");
+            return Optional.of("An event that waits at its consumer's request, or for its tenant, is " + lag.toSeconds()
+                    + " s old.");
         }
         return Optional.of(
                 oldest.waiting().isPresent()
@@ -129,7 +130,9 @@ record OverviewQuery(Sql sql, Instant now) {
         }
         Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
         String notes = note("Events in slow calls", kinds.get(Failed.RUNNING))
-                + note("Events waiting at their consumer's request or for an unavailable tenant", kinds.get(Failed.RETRY_AFTER))
+                + note(
+                        "Events waiting at their consumer's request or for an unavailable tenant",
+                        kinds.get(Failed.RETRY_AFTER))
                 + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE))
                 + note("Events whose tenant has another store, or no known one", kinds.get(Failed.WRONG_STORE));
         return quarantined.value() + blocked.value() > 0
