@@ -33,12 +33,23 @@ public final class ConfigReader {
         this.config = config;
     }
 
-    /** One of the outbox's settings. */
+    /**
+     * One of the outbox's settings.
+     *
+     * @param setting one without a placeholder
+     * @return its reader
+     */
     public SettingValue get(Setting setting) {
         return new SettingValue(this, setting, setting.key());
     }
 
-    /** A setting of one channel or consumer. */
+    /**
+     * A setting of one channel or consumer.
+     *
+     * @param setting one with a placeholder
+     * @param name of the channel or consumer
+     * @return its reader
+     */
     public SettingValue get(Setting setting, String name) {
         return new SettingValue(this, setting, setting.key(name));
     }

@@ -5,42 +5,88 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads one key with the default and the range of its {@link Setting}. An invalid value throws, as in {@link ConfigReader}. */
+/**
+ * Reads one key with the default and the range of its {@link Setting}. An invalid value throws, as in {@link ConfigReader}.
+ *
+ * @param reader of the application's configuration
+ * @param setting has the default and the range
+ * @param key with its placeholder filled in
+ */
 public record SettingValue(ConfigReader reader, Setting setting, String key) {
 
-    /** Whether the application has set it. */
+    /**
+     * Tells a value from the default.
+     *
+     * @return whether the application has set it
+     */
     public boolean isSet() {
         return reader.text(key).isPresent();
     }
 
-    /** The value or the default; empty if there is neither. */
+    /**
+     * Reads text.
+     *
+     * @return the value or the default; empty if there is neither
+     */
     public String text() {
         return reader.text(key).orElse(setting.fallback());
     }
 
-    /** Whether the value or the default is this word. */
+    /**
+     * Compares with a word.
+     *
+     * @param word in any case
+     * @return whether the value or the default is that word
+     */
     public boolean is(String word) {
         return text().equalsIgnoreCase(word);
     }
 
+    /**
+     * Reads a flag.
+     *
+     * @return the value or the default
+     */
     public boolean flag() {
         return reader.flag(key, !isSet() && Quantities.flag(text()));
     }
 
-    /** The rule completes the error message's "it must be ...". */
+    /**
+     * Reads one of several words.
+     *
+     * @param <E> has a constant for each
+     * @param type its class
+     * @param rule completes the error message's "it must be ..."
+     * @return the value or the default
+     */
     public <E extends Enum<E>> E choice(Class<E> type, String rule) {
         return reader.choice(key, Enum.valueOf(type, setting.fallback().toUpperCase(Locale.ROOT)), rule);
     }
 
+    /**
+     * Reads a whole number.
+     *
+     * @return the value or the default
+     */
     public int number() {
         return number(isSet() ? 0 : Integer.parseInt(text()));
     }
 
-    /** For a default that follows from other settings. */
+    /**
+     * Reads a whole number whose default follows from other settings.
+     *
+     * @param fallback the default
+     * @return the value or the default
+     */
     public int number(int fallback) {
         return reader.number(key, fallback, Integer.parseInt(setting.min()), Integer.parseInt(setting.max()));
     }
 
+    /**
+     * Reads a size.
+     *
+     * @return the value or the default
+     */
     public long bytes() {
         return reader.bytes(
                 key,
@@ -49,11 +95,21 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
                 Quantities.bytes(setting.max()));
     }
 
+    /**
+     * Reads a duration.
+     *
+     * @return the value or the default
+     */
     public Duration duration() {
         return duration(isSet() ? Duration.ZERO : Quantities.duration(text()));
     }
 
-    /** For a default that follows from other settings. */
+    /**
+     * Reads a duration whose default follows from other settings.
+     *
+     * @param fallback the default
+     * @return the value or the default
+     */
     public Duration duration(Duration fallback) {
         return setting.max().isEmpty()
                 ? reader.duration(key, fallback)
@@ -61,12 +117,23 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
                         key, fallback, Quantities.duration(setting.min()), Quantities.duration(setting.max()));
     }
 
-    /** For the upper limit of a back-off, which must not be below the first delay. The default rises with that. */
+    /**
+     * Reads the upper limit of a back-off.
+     *
+     * @param first the first delay, which is the least value and raises the default
+     * @return the value or the default
+     */
     public Duration durationFrom(Duration first) {
         return durationFrom(first, Quantities.duration(setting.fallback()));
     }
 
-    /** The same for a default that follows from other settings. */
+    /**
+     * Reads such a limit whose default follows from other settings.
+     *
+     * @param first the first delay
+     * @param fallback the default
+     * @return the value or the default
+     */
     public Duration durationFrom(Duration first, Duration fallback) {
         return reader.duration(
                 key, Collections.max(List.of(first, fallback)), first, Quantities.duration(setting.max()));
