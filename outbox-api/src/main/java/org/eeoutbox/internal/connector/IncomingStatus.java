@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.connector;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -66,6 +67,15 @@ public record IncomingStatus(
      * @param number its number within the topic
      */
     public record Partition(String topic, int number) {}
+
+    /**
+     * Measures the state's age on this node's clock, from which {@link #since} was read.
+     *
+     * @return empty if it is disabled or unknown
+     */
+    public Optional<Duration> age() {
+        return since.map(start -> Duration.between(start, Instant.now()));
+    }
 
     /**
      * Describes a channel for which no loop runs.

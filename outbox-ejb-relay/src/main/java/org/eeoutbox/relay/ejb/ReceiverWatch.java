@@ -1,8 +1,6 @@
 package org.eeoutbox.relay.ejb;
 
 import jakarta.enterprise.inject.Instance;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,11 +45,7 @@ record ReceiverWatch(List<IncomingStatus> configured, List<IncomingChannels> con
     Stream<StalledConsumer> stalled() {
         return statuses().stream()
                 .filter(status -> status.state().isFailing())
-                .map(status -> new StalledConsumer(
-                        status.channel(),
-                        status.detail(),
-                        Optional.empty(),
-                        status.since().map(since -> Duration.between(since, Instant.now()))));
+                .map(status -> new StalledConsumer(status.channel(), status.detail(), Optional.empty(), status.age()));
     }
 
     void showMetrics(Meter meter) {
