@@ -28,6 +28,9 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
     private static final Pattern SECURITY =
             Pattern.compile("(?i)secur|ssl|tls|sasl|jaas|auth|credential|passw|user|(key|trust).?store");
 
+    private static final String KAFKA_PROTOCOL = "security.protocol";
+    private static final Set<String> TLS_SWITCH = Set.of("ssl", "tls", "sasl", "use", "enable", "enabled");
+
     static AttributeCheck ofChannel(String connector, KnownAttributes known, boolean incoming) {
         return incoming
                 ? new AttributeCheck(connector, withCommon(known.incoming()), known.outgoing(), known.complete())
@@ -65,7 +68,7 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
             return Optional.empty();
         }
         String dotted = attribute.toLowerCase(Locale.ROOT).replace('_', '.');
-        String nearest = typo.orElseGet(() -> Spelling.nearest(dotted, names().toList()));
+        String nearest = typo.orElseGet(() -> nearest(dotted));
         String prefix = key.text().substring(0, key.text().length() - attribute.length());
         boolean similar = typo.isPresent() || Spelling.isSimilar(dotted, nearest);
         return Optional.of(new IgnoredKey(
@@ -77,6 +80,13 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
                         + prefix
                         + key.spell(nearest)
                         + (similar ? "'?" : "'.")));
+    }
+
+    /** By its letters, {@code ssl.enabled} is closest to {@code enabled}, which would switch the channel off. */
+    private String nearest(String attribute) {
+        return read.contains(KAFKA_PROTOCOL) && TLS_SWITCH.containsAll(Typos.words(attribute))
+                ? KAFKA_PROTOCOL
+                : Spelling.nearest(attribute, names().toList());
     }
 
     /** The usual spelling comes before those that a connector accepts besides. */

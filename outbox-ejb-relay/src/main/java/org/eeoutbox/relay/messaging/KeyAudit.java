@@ -50,6 +50,7 @@ public final class KeyAudit {
     }
 
     private static final Pattern UNEXPANDED = Pattern.compile("\\$\\{[^:}]+}\\s*");
+    private static final List<String> KAFKA_CONNECTORS = List.of("outbox-kafka", "smallrye-kafka", "liberty-kafka");
     private static final String INCOMING = "mp.messaging.incoming.";
     private static final String OUTGOING = "mp.messaging.outgoing.";
 
@@ -110,6 +111,30 @@ public final class KeyAudit {
                             .add(channel));
         }
         byConnector.forEach((connector, users) -> addConnector(connector, users, channels.connected()));
+        KAFKA_CONNECTORS.stream()
+                .filter(connector -> !byConnector.containsKey(connector) && !isUsedInAnyProfile(connector))
+                .forEach(connector -> rules.putIfAbsent(
+                        MessagingKeys.connector(connector),
+                        (key, attribute) -> leftBehind(key, attribute, channels.connected())));
+    }
+
+    private boolean isUsedInAnyProfile(String connector) {
+        return sources()
+                .anyMatch(source -> connectorKeys.stream().anyMatch(key -> connector.equals(source.getValue(key))));
+    }
+
+    /** A security setting of another Kafka connector that a channel lacks, as after a change of its connector. */
+    private static Optional<IgnoredKey> leftBehind(WrittenKey key, String attribute, List<ChannelProperties> channels) {
+        if (AttributeCheck.kindOf(attribute) != Kind.SECURITY) {
+            return Optional.empty();
+        }
+        String dotted = attribute.toLowerCase(Locale.ROOT).replace('_', '.');
+        return channels.stream()
+                .filter(channel -> channel.isEnabled() && channel.value(dotted).isEmpty())
+                .flatMap(channel -> channel.value(CONNECTOR).stream())
+                .filter(KAFKA_CONNECTORS::contains)
+                .findFirst()
+                .map(connector -> misplaced(key, MessagingKeys.connector(connector), attribute));
     }
 
     /** Reactive Messaging's own channels are not checked, but their plug-ins may read the connector's shared keys. */

@@ -126,6 +126,7 @@ class MessagingKeysTest {
             outbox-kafka    | out.order.security.protocol                   | SECURITY | out.orders.security.protocol
             outbox-kafka    | all.outbox-kafka.security-protocol            | SECURITY | all.outbox-kafka.security.protocol
             outbox-kafka    | all.outbox-kafak.sasl.mechanism               | SECURITY | all.outbox-kafka.sasl.mechanism
+            outbox-kafka    | out.orders.ssl.enabled                        | SECURITY | out.orders.security.protocol
             outbox-kafka    | MP_MESSAGING_OUTGOING_ORDERS_SECURITY_PROTOCL | SECURITY | MP_MESSAGING_OUTGOING_ORDERS_SECURITY_PROTOCOL
             outbox-kafka    | MP_MESSAGING_OUTGOING_ORDER_TOPIC             | SETTING  | MP_MESSAGING_OUTGOING_ORDERS_TOPIC
             outbox-kafka    | out.orders.compression                        | SETTING  | out.orders.compression.type
@@ -157,6 +158,7 @@ class MessagingKeysTest {
             orders      | out.orders.topic=t                                                                                | is local, because
             orders      | out.orders.connector=${unset}                                                                     | refers to a property that is not set
             orders      | out.invoices.topic=t out.invoices.connector=outbox-kafka                                          | no event and no consumer
+            orders      | out.orders.connector=outbox-kafka in.orders-loopback.connector=outbox-kafka all.smallrye-kafka.security.protocol=SSL | outbox-kafka.security.protocol
             orders-v1   | out.orders-v2.connector=outbox-kafka                                                              | no event and no consumer
             orders-a    | out.orders-b.connector=outbox-kafka                                                               | no event and no consumer
             orders2024  | out.orders2025.connector=outbox-kafka                                                             | no event and no consumer
@@ -189,6 +191,11 @@ class MessagingKeysTest {
                 "MP_MESSAGING_OUTGOING_BORDERS_CONNECTOR=smallrye-kafka",
                 "out.orders.connector=smallrye-kafka out.borders.connector=smallrye-kafka"
                         + " out.borders.value.serializer=com.acme.S all.smallrye-kafka.schema.registry.url=u",
+                // Another Kafka connector's.
+                "out.orders.connector=outbox-kafka in.orders-loopback.connector=outbox-kafka"
+                        + " all.smallrye-kafka.security.protocol=SSL all.outbox-kafka.security.protocol=SSL",
+                "out.orders.connector=outbox-kafka in.orders-loopback.connector=outbox-kafka"
+                        + " %prod.out.orders.connector=smallrye-kafka all.smallrye-kafka.security.protocol=SSL",
                 // Another application's.
                 "out.order.connector=outbox-kafka out.order.topic=t out.order.enabled=false",
                 "out.invoices.connector=smallrye-kafka out.invoices.anything=1 all.smallrye-amqp.anything=1",
