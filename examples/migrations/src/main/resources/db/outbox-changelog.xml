@@ -45,4 +45,11 @@
     </preConditions>
     <sqlFile path="${outbox.ddl}/v5.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
+
+  <changeSet id="outbox-6" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 6</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v6.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
 </databaseChangeLog>

@@ -95,6 +95,18 @@ public interface OutboxOperations {
     Optional<EventDetails> show(UUID id);
 
     /**
+     * Reads the stack trace of a waiting or quarantined event's last failure, with its causes. Its messages follow the rules
+     * for the error: they are withheld for an encrypted event, and an erasure redacts them. Also accepts
+     * {@value OutboxInspection#VIEWER_ROLE}.
+     *
+     * @param id the event, or a parked copy
+     * @return at most 16,000 characters; empty if no exception was thrown, or if the schema is older than version 6
+     */
+    default Optional<String> stackTrace(UUID id) {
+        return Optional.empty();
+    }
+
+    /**
      * Finds events that are parked for consumers. The history is searched only if no unpublished event matches, which can
      * take as long as a {@link #find} there.
      *
@@ -254,6 +266,30 @@ public interface OutboxOperations {
      * @return what was done
      */
     BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
+
+    /**
+     * Makes one consumer process a published event once more, so that its effect happens again. No other consumer and no
+     * broker gets the event. The inbox keeps its key, and goes on ignoring redeliveries.
+     *
+     * <p>The request is stored as an unordered event on the channel {@code <channel>@<consumer>}. It may be processed after
+     * later events of its aggregate, and is retried or quarantined like a parked event. An {@code @Idempotent} consumer
+     * processes it exactly once, and any other at least once. If the consumer had processed a repaired copy, it gets that
+     * content again.
+     *
+     * <pre>{@code
+     * operations.reprocess(id, "billing", Intent.because("OPS-19: the invoice was lost"));
+     * }</pre>
+     *
+     * @param id an event in the history, or a copy that was parked for this consumer and has been processed
+     * @param consumer its name, which is the value of its {@code @Idempotent} if it has one
+     * @param intent the reason, and whether this is a dry run
+     * @return not done, with the cause, if no running application has the consumer, if that has not processed the event or is
+     *     still to do so, if the history no longer has the event, or if the schema is older than version 6
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default Outcome reprocess(UUID id, String consumer, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot reprocess events.");
+    }
 
     /**
      * Stops the relays of a channel from taking up events; those in flight end. Events are captured as before.

@@ -32,8 +32,23 @@ public final class SchemaVersions {
         }
     }
 
-    /** Removes what v5.sql adds. */
+    /** Removes what v6.sql adds. */
+    public static void undoSixth(DataSource source, TableNames names) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
+            sql.execute("DROP TABLE outbox_consumer");
+            dropIndex(connection, names, "outbox_audit_origin_id", "outbox_audit");
+            sql.execute("ALTER TABLE outbox_audit DROP COLUMN origin_id");
+            sql.execute("ALTER TABLE outbox_waiting DROP COLUMN stack_trace");
+            sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN stack_trace");
+            sql.execute("DELETE FROM outbox_schema WHERE version = 6");
+        }
+    }
+
+    /** Removes what v5.sql and the later scripts add. */
     public static void undoFifth(DataSource source, TableNames names) throws SQLException {
+        undoSixth(source, names);
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
             Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);

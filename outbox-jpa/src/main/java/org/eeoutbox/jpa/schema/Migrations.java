@@ -36,6 +36,8 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             List.of("outbox_inbox_sequence"),
             List.of(),
             List.of(),
+            List.of(),
+            // outbox_consumer is not looked for: MySQL hides it from a user whose roles have not been renewed.
             List.of());
 
     private static final int VERSION = VERSIONS.size();

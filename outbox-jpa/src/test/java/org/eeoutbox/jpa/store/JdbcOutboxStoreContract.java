@@ -685,9 +685,10 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                     .hasMessageContaining("v1.sql");
         } finally {
             execute("CREATE INDEX outbox_event_claim ON outbox_event (channel, shard, position)");
-            // roles.sql and v5.sql name these columns.
+            // roles.sql and the later scripts name these columns.
             execute("CREATE TABLE outbox_audit (id integer, aggregateid varchar(255), reason text, detail text,"
-                    + " copy_sequence bigint, origin_source text, origin_sequence bigint)");
+                    + " copy_sequence bigint, origin_source text, origin_sequence bigint, origin_id varchar(255))");
+            execute("CREATE INDEX outbox_audit_origin_id ON outbox_audit (origin_id)");
             execute("CREATE INDEX outbox_audit_origin ON outbox_audit (aggregateid, origin_sequence)");
         }
     }

@@ -44,7 +44,7 @@ class CommandsTest {
         assertStatus(0, false);
         sql.execute(run("schema print --to-version 1").out());
         assertStatus(1, false);
-        assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[2,3,4,5]");
+        assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[2,3,4,5,6]");
         assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[]");
         assertStatus(5, true);
         sql.execute("INSERT INTO outbox_schema (version) VALUES (99)");
