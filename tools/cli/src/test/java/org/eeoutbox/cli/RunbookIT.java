@@ -148,6 +148,20 @@ class RunbookIT {
     }
 
     @Test
+    @DisplayName("Records lost to retention")
+    void aReplayFillsTheTopicAgain() throws SQLException {
+        UUID deleted = shop.fire("1", "{}");
+        UUID kept = shop.fire("1", "{}");
+        shop.drain();
+        shop.topic.remove(0);
+
+        run("replay");
+        shop.drain();
+
+        assertThat(shop.published()).containsExactly(kept, deleted, kept);
+    }
+
+    @Test
     @DisplayName("Outage")
     void aBrokerThatReturnsEmptyGetsEveryEvent() throws SQLException {
         UUID lost = shop.fire("1", "{}");
