@@ -54,8 +54,11 @@ final class StrandedCopies {
                         "OUTBOX-354 The channel '" + name + "' has parked events that are "
                                 + (overdue ? "overdue" : "quarantined") + ", and this deployment has no consumer '"
                                 + parked.consumer() + "' with 'outbox.consumer." + parked.channel()
-                                + ".on-failure=park'. Unless another one has, nothing will retry them. Restore the"
-                                + " consumer's name and the setting until the channel is drained, or discard the events.");
+                                + ".on-failure=park'. Unless another one has, nothing will retry them. If the"
+                                + " consumer was renamed, and has since got these events from a new group or a replay,"
+                                + " restoring its name would repeat their effect. So first discard those that have taken"
+                                + " effect. For the rest, restore the name and the setting until the channel is drained,"
+                                + " but keep the group that is in use now: the old one would deliver newer events again.");
             }
         });
     }

@@ -18,7 +18,12 @@ class StrandedCopiesTest {
         try (StoreLog log = new StoreLog()) {
             stranded.check(channels -> channels.stream().collect(Collectors.toMap(name -> name, name -> quarantined)));
 
-            assertThat(log.lines("OUTBOX-354")).singleElement().asString().contains("quarantined", "'billing'");
+            assertThat(log.lines("OUTBOX-354"))
+                    .singleElement()
+                    .asString()
+                    .contains("quarantined", "'billing'")
+                    .containsSubsequence(
+                            "would repeat their effect", "first discard", "restore the name", "keep the group");
         }
     }
 }

@@ -90,7 +90,10 @@ record UnreadCheck(Sql sql) {
     private static String restoreConsumer(ParkingChannel parked) {
         return "These events are parked for the consumer '" + parked.consumer() + "'. Only a node with a relay, that"
                 + " consumer and outbox.consumer." + parked.channel() + ".on-failure=park retries them. If the"
-                + " name or the setting has changed, restore it until the channel is drained, or discard the events.";
+                + " consumer was renamed, and has since got these events from a new group or a replay, restoring its name"
+                + " would repeat their effect. So first discard those that have taken effect; a waiting one needs 'skip'"
+                + " before 'discard'. For the rest, restore the name and the setting until the channel is drained, but keep"
+                + " the group that is in use now: the old one would deliver newer events again.";
     }
 
     private List<Finding> outsideShards(String table) throws SQLException {

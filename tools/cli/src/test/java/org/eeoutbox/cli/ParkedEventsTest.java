@@ -130,6 +130,15 @@ class ParkedEventsTest {
     }
 
     @Test
+    void doctorWarnsThatRestoringANameCanRepeatAnEffect() {
+        change("skip --yes orders@billing order ann " + COPY);
+
+        assertThat(run("doctor").out())
+                .containsSubsequence(
+                        "would repeat their effect", "first discard", "restore the name", "keep the group");
+    }
+
+    @Test
     void doctorReportsUnknownTypesButNotSlowCalls() throws SQLException {
         sql.update("UPDATE outbox_waiting SET error_kind = 'unknown-type'");
         assertThat(run("doctor").out())
