@@ -14,19 +14,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
 import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.Upcaster;
@@ -57,7 +54,11 @@ final class ApplicationContract {
         this.dispatcher = codec.dispatcher();
         this.samples = samples;
         this.contract = new Contract(
-                published(channels), consumers(), dispatcher.declarations().groups());
+                published(channels),
+                consumers(),
+                dispatcher.declarations().groups(),
+                new Destinations(codec.config())
+                        .of(channels, dispatcher.declarations().facts().channels()));
         for (Object sample : samples) {
             if (!known.contains(classOf(sample))) {
                 throw new IllegalArgumentException("The application neither publishes nor consumes events of "
@@ -80,26 +81,23 @@ final class ApplicationContract {
         // Subclasses, and events that a BeanManager fires, show only in the samples.
         samples.stream()
                 .map(ApplicationContract::classOf)
-                .filter(type -> channelOf(type).filter(channels::contains).isPresent())
+                .filter(type -> declarationOf(type)
+                        .map(EventDeclaration::channel)
+                        .filter(channels::contains)
+                        .isPresent())
                 .forEach(classes::add);
         return classes.stream()
                 .flatMap(type -> EventSelector.of(type, codec.config()).choices().stream())
                 .distinct()
                 .filter(choice -> isConcrete(classOf(choice)))
-                .flatMap(choice -> channelOf(classOf(choice)).stream()
-                        .map(channel -> new Published(channel, event(channel, choice))))
+                .flatMap(choice -> declarationOf(classOf(choice)).stream()
+                        .map(each -> new Published(
+                                each.channel(), each.aggregate(), each.aggregateId(), event(each.channel(), choice))))
                 .toList();
     }
 
-    private Optional<String> channelOf(Class<?> type) {
-        List<MappedEvent> mapped = MappedEvent.all(codec.config());
-        return EventClasses.hierarchy(type).stream()
-                .flatMap(each -> each.isAnnotationPresent(Outboxed.class)
-                        ? Stream.of(Channels.of(each.getAnnotation(Outboxed.class), codec.config()))
-                        : mapped.stream()
-                                .filter(mapping -> mapping.className().equals(each.getName()))
-                                .map(mapping -> Channels.of(mapping, codec.config())))
-                .findFirst();
+    private Optional<EventDeclaration> declarationOf(Class<?> type) {
+        return EventDeclaration.of(type, codec.config());
     }
 
     private List<Consumer> consumers() {
@@ -137,7 +135,7 @@ final class ApplicationContract {
         if (json && ofApplication && isConcrete(type) && own.isEmpty()) {
             withoutSample.add(type.getName());
         }
-        return new Event(
+        Event event = new Event(
                 requireNonNullElse(choice.type(), Contract.ANY_TYPE),
                 requireNonNullElse(choice.subtype(), ""),
                 choice.version(),
@@ -145,11 +143,17 @@ final class ApplicationContract {
                 json
                                 && (isConcrete(type)
                                         || choice.type() == null
-                                        || channelOf(type).isEmpty())
+                                        || declarationOf(type).isEmpty())
                         ? own.stream()
                                 .flatMap(sample -> write(channel, sample).stream())
                                 .toList()
-                        : List.of());
+                        : List.of(),
+                Map.of());
+        return event.samples().isEmpty() ? event : event.with(values(new Reader("", channel, choice, event), own));
+    }
+
+    private Map<String, List<JsonValue>> values(Reader reader, List<Object> own) {
+        return new ValueProbe(this, reader).values(own, value -> write(reader.channel(), value));
     }
 
     /** The classes through which a consumer would get such events today: the exact ones, or else the wider ones. */
@@ -171,18 +175,24 @@ final class ApplicationContract {
 
     /** Takes a payload through the upcasters and the deserializer, as a delivery does, and throws what those throw. */
     Reading read(Reader reader, Event recorded, JsonValue payload) {
-        Envelope event = EventCodec.envelope(EventCodec.foreign(reader.channel(), recorded.type())
+        return new Reading(
+                upcast(reader, recorded, payload),
+                reader.event().samples().isEmpty()
+                        ? Optional.empty()
+                        : Optional.ofNullable(dispatcher.decode(envelope(reader, recorded, payload), reader.choice()))
+                                .flatMap(read -> write(reader.channel(), read)));
+    }
+
+    JsonValue upcast(Reader reader, Event recorded, JsonValue payload) {
+        Choice asBytes = new Choice(null, null, reader.choice().version(), byte[].class);
+        return parse((byte[]) requireNonNull(dispatcher.decode(envelope(reader, recorded, payload), asBytes)));
+    }
+
+    private static Envelope envelope(Reader reader, Event recorded, JsonValue payload) {
+        return EventCodec.envelope(EventCodec.foreign(reader.channel(), recorded.type())
                 .version(Math.max(1, recorded.version()))
                 .json(payload.toString())
                 .build());
-        Choice asBytes = new Choice(null, null, reader.choice().version(), byte[].class);
-        JsonValue upcast = parse((byte[]) requireNonNull(dispatcher.decode(event, asBytes)));
-        return new Reading(
-                upcast,
-                reader.event().samples().isEmpty()
-                        ? Optional.empty()
-                        : Optional.ofNullable(dispatcher.decode(event, reader.choice()))
-                                .flatMap(read -> write(reader.channel(), read)));
     }
 
     /** The first version from which no upcaster leads on towards a reader's. */

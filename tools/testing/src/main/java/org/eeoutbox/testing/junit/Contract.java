@@ -9,8 +9,13 @@ import java.util.Set;
  * What stored and in-flight events rely on: either as the application is now, or as its file has recorded it.
  *
  * @param groups by channel
+ * @param destinations see {@link Destinations}
  */
-record Contract(List<Published> published, List<Consumer> consumers, Map<String, Set<String>> groups) {
+record Contract(
+        List<Published> published,
+        List<Consumer> consumers,
+        Map<String, Set<String>> groups,
+        Map<String, Set<String>> destinations) {
 
     /** The type of a consumer that takes every event of its channel. */
     static final String ANY_TYPE = "*";
@@ -25,15 +30,30 @@ record Contract(List<Published> published, List<Consumer> consumers, Map<String,
      * @param version 0 for a consumer that reads every version as it is
      * @param format {@link #JSON}, or else a content type
      * @param samples payloads; none unless they are JSON and the class is the application's
+     * @param values by field, what other events of the class may have: an enum's constants, or the most demanding numbers
      */
-    record Event(String type, String subtype, int version, String format, List<JsonValue> samples) {
+    record Event(
+            String type,
+            String subtype,
+            int version,
+            String format,
+            List<JsonValue> samples,
+            Map<String, List<JsonValue>> values) {
 
         boolean isSameType(Event other) {
             return type.equals(other.type) && subtype.equals(other.subtype);
         }
 
         Event as(int other) {
-            return new Event(type, subtype, other, format, samples);
+            return new Event(type, subtype, other, format, samples, values);
+        }
+
+        Event with(Map<String, List<JsonValue>> other) {
+            return new Event(type, subtype, version, format, samples, other);
+        }
+
+        List<JsonValue> values(String path) {
+            return values.getOrDefault(path, List.of());
         }
 
         String name() {
@@ -42,7 +62,8 @@ record Contract(List<Published> published, List<Consumer> consumers, Map<String,
         }
     }
 
-    record Published(String channel, Event event) {}
+    /** The aggregate's id is given as the name of the member that holds it. */
+    record Published(String channel, String aggregate, String aggregateId, Event event) {}
 
     /** The channel is empty for an {@code @Idempotent} method that the outbox does not call. */
     record Consumer(String name, String channel, List<Event> reads) {

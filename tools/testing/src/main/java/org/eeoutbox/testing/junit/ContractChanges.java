@@ -1,7 +1,10 @@
 package org.eeoutbox.testing.junit;
 
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +39,8 @@ final class ContractChanges {
                     problems.add(problem);
                     reported.add(each.event());
                 }));
+        recorded.published().forEach(this::aggregate);
+        problems.addAll(Destinations.problems(recorded.destinations(), current.destinations()));
         recorded.consumers().forEach(this::consumer);
         recorded.groups().forEach(this::group);
         current.published().forEach(this::newVersion);
@@ -54,7 +59,7 @@ final class ContractChanges {
                         now.channel(),
                         Stream.concat(now.reads().stream(), olderVersions(now)).toList()))
                 .toList();
-        return new Contract(current.published(), consumers, current.groups());
+        return new Contract(current.published(), consumers, current.groups(), current.destinations());
     }
 
     private Stream<Event> olderVersions(Consumer now) {
@@ -78,6 +83,7 @@ final class ContractChanges {
     /** Whether the application has something that the file lacks, and so does not protect. */
     boolean hasAdditions() {
         return !recorded.groups().keySet().containsAll(current.groups().keySet())
+                || !recorded.destinations().equals(current.destinations())
                 || current.published().stream()
                         .anyMatch(now ->
                                 isNew(now.event(), recorded.published().stream().map(Published::event)))
@@ -93,6 +99,8 @@ final class ContractChanges {
     private static boolean isNew(Event now, Stream<Event> recorded) {
         return recorded.noneMatch(before -> before.isSameType(now)
                 && before.version() == now.version()
+                && now.values().keySet().stream()
+                        .allMatch(path -> before.values(path).containsAll(now.values(path)))
                 && new JsonFields(now.samples())
                         .notIn(new JsonFields(before.samples()))
                         .isEmpty());
@@ -131,6 +139,46 @@ final class ContractChanges {
                         + sameChannel.get(0).version() + ", so stored events are too new to be read. Restore it.");
     }
 
+    /** No version or upcaster helps here, since an event's aggregate is stored beside its payload. */
+    private void aggregate(Published before) {
+        List<Published> sameType = current.published().stream()
+                .filter(each -> each.event().isSameType(before.event()))
+                .toList();
+        if (!sameType.isEmpty()) {
+            unlessOneFits(sameType.stream().map(now -> aggregate(before, now)))
+                    .ifPresent(
+                            change -> problems.add(change + ". Order is kept by aggregate and id, so new events could"
+                                    + " overtake stored ones, also in another partition. Restore it, or let all events of this"
+                                    + " type be processed before you deploy the change."));
+        }
+    }
+
+    private static Optional<String> aggregate(Published before, Published now) {
+        String name = before.event().name();
+        if (!before.aggregate().equals(now.aggregate())) {
+            return Optional.of("The aggregate of " + name + " was '" + before.aggregate() + "' and is now '"
+                    + now.aggregate() + "'");
+        }
+        return before.aggregateId().equals(now.aggregateId()) || isIdRenamed(before, now)
+                ? Optional.empty()
+                : Optional.of("The aggregate id of " + name + " has moved from '" + before.aggregateId() + "' to '"
+                        + now.aggregateId() + "'");
+    }
+
+    /** A new field has taken the place of the old one, and has its value in the samples. */
+    private static boolean isIdRenamed(Published before, Published now) {
+        List<JsonValue> ids = member(before.event(), before.aggregateId());
+        return member(now.event(), before.aggregateId()).isEmpty()
+                && member(before.event(), now.aggregateId()).isEmpty()
+                && member(now.event(), now.aggregateId()).stream().anyMatch(ids::contains);
+    }
+
+    private static List<JsonValue> member(Event event, String name) {
+        return event.samples().stream()
+                .flatMap(sample -> Stream.ofNullable(sample instanceof JsonObject object ? object.get(name) : null))
+                .toList();
+    }
+
     private static Optional<String> payload(Event before, Event now) {
         if (!before.format().equals(now.format())) {
             return Optional.of(changedFormat(before, now));
@@ -145,6 +193,10 @@ final class ContractChanges {
                             ? " is gone, or null in the sample"
                             : " is gone and " + quoted(added) + " is new"));
         }
+        now.values()
+                .forEach((path, constants) -> before.values(path).stream()
+                        .filter(each -> each instanceof JsonString && !constants.contains(each))
+                        .forEach(each -> changes.add("the constant " + each + " of '" + path + "' is gone")));
         return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("In " + versionOf(before) + ", " + String.join(", and ", changes)
@@ -211,7 +263,9 @@ final class ContractChanges {
                 return Optional.of("would misread " + versionOf(event) + ": " + misread.get() + ". " + fix);
             }
         }
-        return Optional.empty();
+        return new ValueProbe(application, reader)
+                .lost(event)
+                .map(lost -> "would reject or misread " + versionOf(event) + ": " + lost + ". " + fix);
     }
 
     /** A class may leave fields out, and may have new ones, but both at once look like a rename. */
@@ -269,12 +323,11 @@ final class ContractChanges {
     private void group(String channel, Set<String> before) {
         Set<String> now = current.groups().getOrDefault(channel, Set.of());
         if (!now.equals(before)) {
-            problems.add(
-                    "The group of the channel '" + channel + "' was " + quoted(List.copyOf(before)) + " and is now "
-                            + (now.isEmpty() ? "gone" : quoted(List.copyOf(now)))
-                            + ". A new Kafka group reads the whole topic again, and events stay behind in an old queue or"
-                            + " subscription. Set the old name as the incoming channel's 'group.id' (RabbitMQ: 'queue.name',"
-                            + " JMS: 'subscription').");
+            problems.add("The group of the channel '" + channel + "' was " + quoted(before) + " and is now "
+                    + (now.isEmpty() ? "gone" : quoted(now))
+                    + ". A new Kafka group reads the whole topic again, and events stay behind in an old queue or"
+                    + " subscription. Set the old name as the incoming channel's 'group.id' (RabbitMQ: 'queue.name',"
+                    + " JMS: 'subscription').");
         }
     }
 
@@ -299,7 +352,7 @@ final class ContractChanges {
         return (event.version() == 0 ? "events of " : "version " + event.version() + " of ") + event.name();
     }
 
-    private static String quoted(List<String> names) {
+    static String quoted(Collection<String> names) {
         return names.stream().collect(Collectors.joining("', '", "'", "'"));
     }
 }

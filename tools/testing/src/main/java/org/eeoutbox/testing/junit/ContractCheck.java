@@ -18,7 +18,7 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
 
     private static final String SWITCH = "run this test with -D" + UPDATE;
     private static final System.Logger LOG = Log.named("org.eeoutbox.testing");
-    private static final Contract NONE = new Contract(List.of(), List.of(), Map.of());
+    private static final Contract NONE = new Contract(List.of(), List.of(), Map.of(), Map.of());
 
     void run() {
         String value = System.getProperty(UPDATE, "false").strip();

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,11 @@ record ContractFile(Path path) {
                 Json.createReader(new StringReader(Files.readString(path).replace("\uFEFF", "")))) {
             JsonObject json = reader.readObject();
             List<Published> published = objects(json, "published").stream()
-                    .map(each -> new Published(text(each, "channel"), event(each, List.of())))
+                    .map(each -> new Published(
+                            text(each, "channel"),
+                            text(each, "aggregate"),
+                            text(each, "aggregateId"),
+                            event(each, List.of())))
                     .toList();
             List<Consumer> consumers = objects(json, "consumers").stream()
                     .map(each -> new Consumer(
@@ -52,12 +57,7 @@ record ContractFile(Path path) {
                                     .map(read -> event(read, published))
                                     .toList()))
                     .toList();
-            Map<String, Set<String>> groups = new TreeMap<>();
-            member(json, "groups")
-                    .asJsonObject()
-                    .forEach((channel, names) -> groups.put(
-                            channel, new TreeSet<>(names.asJsonArray().getValuesAs(JsonString::getString))));
-            return new Contract(published, consumers, groups);
+            return new Contract(published, consumers, names(json, "groups"), names(json, "destinations"));
         } catch (ClassCastException e) {
             throw new JsonException("A value has the wrong JSON type.", e);
         } catch (IOException e) {
@@ -65,13 +65,27 @@ record ContractFile(Path path) {
         }
     }
 
+    private static Map<String, Set<String>> names(JsonObject json, String name) {
+        Map<String, Set<String>> names = new TreeMap<>();
+        member(json, name)
+                .asJsonObject()
+                .forEach((key, each) ->
+                        names.put(key, new TreeSet<>(each.asJsonArray().getValuesAs(JsonString::getString))));
+        return names;
+    }
+
     private static Event event(JsonObject json, List<Published> published) {
+        Map<String, List<JsonValue>> values = new TreeMap<>();
+        json.getOrDefault("values", JsonValue.EMPTY_JSON_OBJECT)
+                .asJsonObject()
+                .forEach((path, each) -> values.put(path, each.asJsonArray()));
         Event event = new Event(
                 text(json, "type"),
                 json.getString("subtype", ""),
                 json.getInt("version", 0),
                 json.getString("format", Contract.JSON),
-                json.get("samples") instanceof JsonArray samples ? samples : List.of());
+                json.get("samples") instanceof JsonArray samples ? samples : List.of(),
+                values);
         if (!AS_PUBLISHED.equals(json.get("samples"))) {
             return event;
         }
@@ -103,21 +117,23 @@ record ContractFile(Path path) {
         List<Published> sorted = contract.published().stream()
                 .sorted(Comparator.comparing(Published::event, EVENTS).thenComparing(Published::channel))
                 .toList();
-        sorted.forEach(each -> published.add(
-                Json.createObjectBuilder().add("channel", each.channel()).addAll(json(each.event(), List.of()))));
+        sorted.forEach(each -> published.add(Json.createObjectBuilder()
+                .add("channel", each.channel())
+                .add("aggregate", each.aggregate())
+                .add("aggregateId", each.aggregateId())
+                .addAll(json(each.event(), List.of()))));
         JsonArrayBuilder consumers = Json.createArrayBuilder();
         contract.consumers().stream()
                 .sorted(Comparator.comparing(Consumer::channel).thenComparing(Consumer::name))
                 .forEach(each -> consumers.add(json(each, sorted)));
-        JsonObjectBuilder groups = Json.createObjectBuilder();
-        contract.groups().forEach((channel, names) -> groups.add(channel, Json.createArrayBuilder(names)));
         StringWriter text = new StringWriter();
         try (JsonWriter writer = Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true))
                 .createWriter(text)) {
             writer.write(Json.createObjectBuilder()
                     .add("published", published)
                     .add("consumers", consumers)
-                    .add("groups", groups)
+                    .add("groups", json(contract.groups()))
+                    .add("destinations", json(contract.destinations()))
                     .build());
         }
         try {
@@ -126,6 +142,12 @@ record ContractFile(Path path) {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + path.toAbsolutePath(), e);
         }
+    }
+
+    private static JsonObjectBuilder json(Map<String, ? extends Collection<?>> lists) {
+        JsonObjectBuilder json = Json.createObjectBuilder();
+        lists.forEach((key, list) -> json.add(key, Json.createArrayBuilder(list)));
+        return json;
     }
 
     private static JsonObjectBuilder json(Consumer consumer, List<Published> published) {
@@ -158,6 +180,9 @@ record ContractFile(Path path) {
             JsonArrayBuilder samples = Json.createArrayBuilder();
             event.samples().forEach(samples::add);
             json.add("samples", asPublished ? AS_PUBLISHED : samples.build());
+            if (!asPublished && !event.values().isEmpty()) {
+                json.add("values", json(event.values()));
+            }
         }
         return json;
     }

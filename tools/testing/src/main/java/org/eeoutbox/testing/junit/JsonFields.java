@@ -1,8 +1,11 @@
 package org.eeoutbox.testing.junit;
 
+import jakarta.json.Json;
 import jakarta.json.JsonArray;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.HashSet;
@@ -11,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The fields of some payloads, by paths such as {@code lines[].price}. A null counts as absent. Immutable. */
 final class JsonFields {
@@ -18,6 +22,7 @@ final class JsonFields {
     private record Field(String parent, Set<String> kinds, Set<Object> values) {}
 
     private static final String ROOT = "";
+    private static final String NUMBER = "a number";
 
     private final Map<String, Field> fields = new TreeMap<>();
 
@@ -32,17 +37,67 @@ final class JsonFields {
         Field field = fields.computeIfAbsent(path, any -> new Field(parent, new TreeSet<>(), new HashSet<>()));
         if (json instanceof JsonObject object) {
             field.kinds.add("an object");
-            object.forEach((name, value) -> add(path, path.equals(ROOT) ? name : path + "." + name, value));
+            object.forEach((name, value) -> add(path, child(path, name), value));
         } else if (json instanceof JsonArray array) {
             field.kinds.add("an array");
             array.forEach(element -> add(path, path + "[]", element));
-        } else if (json instanceof JsonNumber number) {
-            field.kinds.add("a number");
-            field.values.add(number.bigDecimalValue().stripTrailingZeros());
+        } else if (json instanceof JsonNumber) {
+            field.kinds.add(NUMBER);
+            field.values.add(comparable(json));
         } else {
             field.kinds.add(json instanceof JsonString ? "a string" : "a boolean");
             field.values.add(json);
         }
+    }
+
+    private static String child(String path, String name) {
+        return path.equals(ROOT) ? name : path + "." + name;
+    }
+
+    private static Object comparable(JsonValue value) {
+        return value instanceof JsonNumber number ? number.bigDecimalValue().stripTrailingZeros() : value;
+    }
+
+    /** The payload with another value in one field. It is unchanged if it lacks the field. */
+    static JsonValue replace(JsonValue payload, String field, JsonValue value) {
+        return replace(ROOT, payload, field, value);
+    }
+
+    private static JsonValue replace(String path, JsonValue json, String field, JsonValue value) {
+        if (json instanceof JsonObject object) {
+            JsonObjectBuilder copy = Json.createObjectBuilder();
+            object.forEach((name, each) -> copy.add(name, replace(child(path, name), each, field, value)));
+            return copy.build();
+        } else if (json instanceof JsonArray array) {
+            JsonArrayBuilder copy = Json.createArrayBuilder();
+            array.forEach(each -> copy.add(replace(path + "[]", each, field, value)));
+            return copy.build();
+        }
+        return path.equals(field) && json.getValueType() == value.getValueType() ? value : json;
+    }
+
+    static JsonFields of(JsonValue payload) {
+        return new JsonFields(List.of(payload));
+    }
+
+    boolean has(String path) {
+        return fields.containsKey(path);
+    }
+
+    /** The fields that have this string or number. */
+    List<String> with(JsonValue value) {
+        return paths(field -> field.values.contains(comparable(value)));
+    }
+
+    List<String> numbers() {
+        return paths(field -> field.kinds.contains(NUMBER));
+    }
+
+    private List<String> paths(Predicate<Field> test) {
+        return fields.entrySet().stream()
+                .filter(each -> test.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The outermost fields that the other payloads lack. */

@@ -310,9 +310,9 @@ public final class TestOutbox {
     }
 
     /**
-     * Compares the application with a file in its repository, which records its event types, versions, channels, JSON
-     * fields, consumer names and groups. A change fails if it would lose, misread or repeat events that are stored or in
-     * flight. Additions pass, and so does a new version whose upcaster converts the recorded payloads.
+     * Compares the application with a file in its repository, which records its event types, versions, aggregates,
+     * channels, destinations, JSON fields, consumer names and groups. A change fails if it would lose, reorder, misread or
+     * repeat events that are stored or in flight. Additions pass, and so does a new version whose upcaster converts the recorded payloads.
      *
      * <pre>{@code
      * outbox.assertContract(Path.of("outbox-contract.json"), new OrderPlaced(new UUID(0, 1), new BigDecimal("19.99")));

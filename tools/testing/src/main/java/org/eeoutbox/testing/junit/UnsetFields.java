@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class UnsetFields {
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> unset = new TreeSet<>();
     private final Set<String> set = new HashSet<>();
+    private final Set<Enum<?>> constants = new LinkedHashSet<>();
 
     private UnsetFields() {}
 
@@ -28,6 +30,13 @@ final class UnsetFields {
         samples.forEach(search::visit);
         search.unset.removeAll(search.set);
         return search.unset;
+    }
+
+    /** The enum constants that the same search meets in a sample. */
+    static Set<Enum<?>> constantsIn(Object sample) {
+        UnsetFields search = new UnsetFields();
+        search.visit(sample);
+        return search.constants;
     }
 
     /** Returns whether there is a value. */
@@ -44,7 +53,9 @@ final class UnsetFields {
         } else if (value instanceof Collection<?> elements) {
             return visit(elements.toArray());
         }
-        if (!(value instanceof Enum) && visited.add(value)) {
+        if (value instanceof Enum<?> constant) {
+            constants.add(constant);
+        } else if (visited.add(value)) {
             for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
                 Stream.of(type.getDeclaredFields())
                         .filter(UnsetFields::isContent)

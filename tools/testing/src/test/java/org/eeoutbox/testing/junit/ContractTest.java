@@ -33,6 +33,8 @@ class ContractTest {
                 "published": [
                     {
                         "channel": "orders",
+                        "aggregate": "order",
+                        "aggregateId": "id",
                         "type": "order.placed",
                         "version": 1,
                         "samples": [
@@ -40,7 +42,13 @@ class ContractTest {
                                 "id": "42",
                                 "total": 19.99
                             }
-                        ]
+                        ],
+                        "values": {
+                            "total": [
+                                100000000000000000001,
+                                0.12345678901234567891
+                            ]
+                        }
                     }
                 ],
                 "consumers": [
@@ -57,6 +65,8 @@ class ContractTest {
                     }
                 ],
                 "groups": {
+                },
+                "destinations": {
                 }
             }
             """;
@@ -237,6 +247,20 @@ class ContractTest {
                     .hasMessageContainingAll(
                             "consumer 'billing' of the channel 'orders' is gone, and 'invoicing' is new",
                             "Keep the name");
+        }
+
+        @Nested
+        @OutboxTest(config = KAFKA)
+        class WhoseGroupChangesWithIt {
+            @Test
+            void failsForBoth(TestOutbox outbox) throws IOException {
+                recorded(ON_KAFKA);
+                failure(outbox, PLACED)
+                        .hasMessageContainingAll(
+                                "'invoicing' is new",
+                                "was 'billing.orders' and is now 'invoicing.orders'",
+                                "reads the whole topic again");
+            }
         }
     }
 
