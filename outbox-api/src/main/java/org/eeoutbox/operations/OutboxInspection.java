@@ -74,6 +74,29 @@ public interface OutboxInspection {
     Timeline timeline(AggregateKey aggregate, int limit, Optional<String> from);
 
     /**
+     * Shows what has happened to an aggregate: its events on all channels, each with its fate at the consumers whose data is
+     * in this store. The cost grows with the aggregate's events and with the pending ones, not with the history or the inbox.
+     *
+     * @param aggregate the aggregate; {@link #search} finds its type
+     * @param limit how many of its newest events to show, from 1 to {@value #MAX_PAGE}
+     * @return the view, which has no events if the tables do not know the aggregate
+     */
+    default AggregateView aggregate(AggregateRef aggregate, int limit) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot show an aggregate.");
+    }
+
+    /**
+     * Looks up an id of unknown kind: that of an aggregate, an event, a received event or a parked copy.
+     *
+     * @param text the whole id, with or without blanks around it; a text that nothing can have finds nothing
+     * @param tenant whose aggregate or event it is; empty for the current tenant, if there is one
+     * @return all that has this id
+     */
+    default SearchResult search(String text, Optional<String> tenant) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot search.");
+    }
+
+    /**
      * Lists the consumers that have rows in this database's inbox.
      *
      * @return at most {@value #MAX_PAGE}, by name
@@ -84,7 +107,7 @@ public interface OutboxInspection {
     /**
      * Lists the audit log, newest first.
      *
-     * @param event restricts the list to one event; empty for all entries
+     * @param event restricts the list to one event and its parked copies; empty for all entries
      * @param limit the page size, from 1 to {@value #MAX_PAGE}
      * @param from {@link Page#next()} of the previous page; empty for the first page
      * @return one page

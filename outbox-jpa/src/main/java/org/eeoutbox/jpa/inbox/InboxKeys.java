@@ -1,6 +1,10 @@
 package org.eeoutbox.jpa.inbox;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.eeoutbox.jpa.store.InboxKeyNames.BY_SOURCE;
+import static org.eeoutbox.jpa.store.InboxKeyNames.BY_TENANT;
+import static org.eeoutbox.jpa.store.InboxKeyNames.MARKED;
+import static org.eeoutbox.jpa.store.InboxKeyNames.ofTenant;
+import static org.eeoutbox.jpa.store.InboxKeyNames.scoped;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,10 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.tenant.QualifiedId;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,8 +31,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class InboxKeys {
-
-    private static final long MARKED = 1;
 
     /** An event of a batch. It has a position if its order is checked, and its id is stored only if it is taken. */
     record Member(ReceivedEvent event, Optional<Position> position, boolean taken, Optional<String> tenant) {
@@ -97,24 +97,12 @@ final class InboxKeys {
         });
     }
 
-    private static String scoped(ReceivedEvent event) {
-        return event.id()
-                + '@'
-                + UUID.nameUUIDFromBytes(event.idScope().orElseThrow().getBytes(UTF_8));
-    }
-
     private static Position marker(ReceivedEvent event) {
-        return new Position("keyed by source", "", event.id(), MARKED, OptionalLong.empty());
-    }
-
-    /** Hashed, since the key may have the greatest length already. */
-    private static String ofTenant(String key, String tenant) {
-        return QualifiedId.of(tenant, "@" + UUID.nameUUIDFromBytes(key.getBytes(UTF_8)))
-                .stored();
+        return new Position(BY_SOURCE, "", event.id(), MARKED, OptionalLong.empty());
     }
 
     private static Position tenantMarker(String key) {
-        return new Position("keyed by tenant", "", key, MARKED, OptionalLong.empty());
+        return new Position(BY_TENANT, "", key, MARKED, OptionalLong.empty());
     }
 
     /** Advancing to 0 reads the marker under a lock; a plain query might see an older snapshot. */

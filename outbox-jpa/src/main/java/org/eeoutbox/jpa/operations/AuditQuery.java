@@ -18,28 +18,29 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class AuditQuery {
 
+    /** The columns that {@link #entry} reads. */
+    static final String COLUMNS =
+            "id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail";
+
     private AuditQuery() {}
 
-    static Page<AuditEntry> page(Sql sql, Optional<UUID> event, Paging paging, Optional<String> from)
-            throws SQLException {
-        Conditions conditions =
-                from.map(cursor -> Paging.parse(cursor, AuditQuery::before)).orElseGet(Conditions::new);
-        event.ifPresent(id -> conditions.and("event_id = ? AND at >= ?", id, Finder.earliest(id)));
+    static Page<AuditEntry> page(Sql sql, Conditions about, Paging paging, Optional<String> from) throws SQLException {
+        Conditions conditions = from.map(cursor -> Paging.parse(cursor, parts -> before(about, parts)))
+                .orElse(about);
         List<AuditEntry> entries = sql.list(
                 row -> entry(sql, row),
-                "SELECT id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail"
-                        + " FROM outbox_audit" + conditions.where() + " ORDER BY at DESC, id DESC"
+                "SELECT " + COLUMNS + " FROM outbox_audit" + conditions.where() + " ORDER BY at DESC, id DESC"
                         + sql.syntax().limit(paging.rowsToRead()),
                 conditions.parameters());
         return paging.page(entries, entry -> entry, entry -> entry.at() + "/" + entry.id());
     }
 
-    private static Conditions before(List<String> cursor) {
+    private static Conditions before(Conditions about, List<String> cursor) {
         Instant at = Paging.time(cursor.get(0));
-        return new Conditions().and("at <= ? AND (at < ? OR id < ?)", at, at, UUID.fromString(cursor.get(1)));
+        return about.and("at <= ? AND (at < ? OR id < ?)", at, at, UUID.fromString(cursor.get(1)));
     }
 
-    private static AuditEntry entry(Sql sql, ResultSet row) throws SQLException {
+    static AuditEntry entry(Sql sql, ResultSet row) throws SQLException {
         String channel = row.getString(6);
         String aggregateType = row.getString(7);
         return new AuditEntry(

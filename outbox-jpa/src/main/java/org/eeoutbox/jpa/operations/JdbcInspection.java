@@ -7,19 +7,25 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.QuarantineCause;
+import org.eeoutbox.operations.SearchResult;
 import org.eeoutbox.operations.Timeline;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,6 +69,21 @@ record JdbcInspection(Transactions transactions, Audit log) implements OutboxIns
     }
 
     @Override
+    public AggregateView aggregate(AggregateRef aggregate, int limit) {
+        Paging paging = new Paging(limit, MAX_PAGE);
+        // Rejects a type or an id that no table can hold.
+        EventCriteria.in(EventState.PENDING).aggregateType(aggregate.type()).aggregateId(aggregate.storedId());
+        return Lookup.run(
+                transactions, "read an aggregate", lookup -> new AggregateQuery(lookup, aggregate).view(paging));
+    }
+
+    @Override
+    public SearchResult search(String text, Optional<String> tenant) {
+        Optional<String> valid = tenant.map(TenantRows::validName);
+        return Lookup.run(transactions, "search for an ID", lookup -> new IdSearch(lookup, valid).find(text));
+    }
+
+    @Override
     public List<ConsumerInfo> consumers() {
         return transactions.run("list the consumers", session -> {
             List<ConsumerInfo> consumers = new ArrayList<>();
@@ -88,7 +109,14 @@ record JdbcInspection(Transactions transactions, Audit log) implements OutboxIns
     @Override
     public Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from) {
         Paging paging = new Paging(limit, MAX_PAGE);
-        return transactions.run("read the audit log", session -> AuditQuery.page(session.sql(), event, paging, from));
+        return Lookup.run(transactions, "read the audit log", lookup -> {
+            Conditions about = new Conditions();
+            if (event.isPresent()) {
+                Set<UUID> ids = new EventSearch(lookup).withCopies(event.get());
+                about.and(Lookup.in("event_id", ids), ids.toArray()).and("at >= ?", Finder.earliest(event.get()));
+            }
+            return AuditQuery.page(lookup.sql(), about, paging, from);
+        });
     }
 
     @Override

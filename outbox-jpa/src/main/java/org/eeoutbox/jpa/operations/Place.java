@@ -58,18 +58,24 @@ enum Place {
 
     /** Reads whole rows for {@link #row}. */
     String select(Syntax syntax) {
-        return select(syntax, "e.error");
+        return select(syntax, "e.error", "");
+    }
+
+    /** As {@link #select(Syntax)}, with further columns that each begin with a comma. */
+    String selectWith(Syntax syntax, String more) {
+        return select(syntax, "e.error", more);
     }
 
     /** As {@link #select(Syntax)}, with so much of each error only: a list of long ones would fill the memory. */
     String selectList(Syntax syntax) {
-        return select(syntax, syntax.prefix("e.error", EventInfo.Failure.LISTED_ERROR));
+        return select(syntax, syntax.prefix("e.error", EventInfo.Failure.LISTED_ERROR), "");
     }
 
-    private String select(Syntax syntax, String error) {
+    private String select(Syntax syntax, String error, String more) {
         return "SELECT e.id, e.channel, e.aggregatetype, e.aggregateid, e.type, e.schema_version, e.sequence, "
                 + syntax.byteLength("e.payload") + ", e.occurred_at, e.shard, e.position, e." + since
-                + own.formatted(error) + ", " + TenantRows.HAS_TENANT + " AS has_tenant FROM " + table + " e";
+                + own.formatted(error) + ", " + TenantRows.HAS_TENANT + " AS has_tenant" + more + " FROM " + table
+                + " e";
     }
 
     Row row(Sql sql, ResultSet row) throws SQLException {

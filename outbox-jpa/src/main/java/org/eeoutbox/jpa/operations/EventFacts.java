@@ -1,0 +1,220 @@
+package org.eeoutbox.jpa.operations;
+
+import static java.util.Comparator.comparing;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.jpa.operations.SeenAction.Origin;
+import org.eeoutbox.jpa.store.SkippedCopies;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.EventView;
+import org.jspecify.annotations.NullMarked;
+
+/** All that the tables have about one event, apart from the inbox: its own rows, its parked copies and the audit's entries. */
+@NullMarked
+final class EventFacts {
+
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private final String id;
+    private final List<SeenRow> rows = new ArrayList<>();
+    private final List<SeenAction> actions = new ArrayList<>();
+
+    EventFacts(String id) {
+        this.id = id;
+    }
+
+    static Optional<UUID> uuid(String text) {
+        return Optional.of(text).filter(UUID_TEXT.asMatchPredicate()).map(UUID::fromString);
+    }
+
+    /** Of one event's or one consumer's rows, the one that counts: an undelivered one, or else the last. */
+    static Optional<SeenRow> current(List<SeenRow> rows) {
+        List<SeenRow> live = rows.stream()
+                .filter(row -> !row.isPublished() && !hasMoved(row, rows))
+                .toList();
+        return live.isEmpty()
+                ? rows.stream()
+                        .filter(SeenRow::isPublished)
+                        .max(comparing(row -> row.info().since()))
+                : live.stream().max(comparing(row -> row.info().state()));
+    }
+
+    /** The tables are read one after another, so a row can be seen before and after its publication. */
+    private static boolean hasMoved(SeenRow live, List<SeenRow> rows) {
+        return !live.isReplay()
+                && rows.stream()
+                        .anyMatch(other -> other.isPublished()
+                                && other.id().equals(live.id())
+                                && other.info().since().isAfter(live.info().since()));
+    }
+
+    void add(SeenRow row) {
+        rows.add(row);
+    }
+
+    void add(SeenAction action) {
+        actions.add(action);
+    }
+
+    String id() {
+        return id;
+    }
+
+    List<SeenRow> ownRows() {
+        return rows.stream().filter(row -> !row.isCopy()).toList();
+    }
+
+    Optional<SeenRow> own() {
+        return current(ownRows());
+    }
+
+    List<SeenRow> copies() {
+        return rows.stream().filter(SeenRow::isCopy).toList();
+    }
+
+    /** Newest first. */
+    List<SeenAction> actions() {
+        return actions.stream()
+                .sorted(comparing((SeenAction action) -> action.entry().at())
+                        .thenComparing(action -> action.entry().id().toString())
+                        .reversed())
+                .toList();
+    }
+
+    private Stream<SeenAction> ownActions() {
+        return actions().stream().filter(action -> !action.isAboutCopy());
+    }
+
+    /** The operation that has deleted the event itself. One that has deleted its replay does not count. */
+    Optional<SeenAction> discard() {
+        return ownActions()
+                .filter(action -> action.isDiscard() && own().isEmpty())
+                .findFirst();
+    }
+
+    /** The ids of its rows, and of those that only the audit still names. */
+    Set<UUID> rowIds() {
+        Set<UUID> ids = new LinkedHashSet<>();
+        rows.forEach(row -> ids.add(row.id()));
+        actions.forEach(action -> action.entry().eventId().ifPresent(ids::add));
+        return ids;
+    }
+
+    /** The channels on which it has or had parked copies. */
+    Set<String> parkingChannels() {
+        Set<String> channels = new TreeSet<>();
+        copies().forEach(copy -> channels.add(copy.channel()));
+        actions.stream().filter(SeenAction::isAboutCopy).forEach(action -> channels.add(action.channel()));
+        return channels;
+    }
+
+    /** The channel on which it was fired here. */
+    Optional<String> ownChannel() {
+        return own().map(SeenRow::channel).or(() -> ownActions().findFirst().map(SeenAction::channel));
+    }
+
+    Optional<String> channel() {
+        return ownChannel()
+                .or(() -> parkingChannels().stream()
+                        .findFirst()
+                        .flatMap(ParkingChannel::parse)
+                        .map(ParkingChannel::channel));
+    }
+
+    Optional<String> type() {
+        return own().or(() -> copies().stream().findFirst())
+                .map(row -> row.info().type())
+                .or(() -> first(actions.stream(), SeenAction::discardedType));
+    }
+
+    Optional<Long> sequence() {
+        if (own().isPresent()) {
+            return own().get().info().sequence().stream().boxed().findFirst();
+        }
+        return first(ownActions(), SeenAction::discardedSequence).or(() -> origin().map(Origin::sequence));
+    }
+
+    /** Its place as its copies have recorded it. */
+    Optional<Origin> origin() {
+        return first(copies().stream(), SeenRow::origin)
+                .map((Position position) -> new Origin(SkippedCopies.source(position), position.sequence()))
+                .or(() -> first(actions.stream(), SeenAction::origin));
+    }
+
+    Optional<Instant> occurredAt() {
+        return own().map(row -> row.info().occurredAt())
+                .or(() -> first(copies().stream(), SeenRow::originalTime))
+                .or(() -> uuid(id).filter(uuid -> uuid.version() == 7)
+                        .map(uuid -> Instant.ofEpochMilli(uuid.getMostSignificantBits() >>> 16)));
+    }
+
+    /** When it was fired, or else when these tables first saw it. */
+    Instant time() {
+        return occurredAt()
+                .or(() -> Stream.concat(
+                                rows.stream().map(row -> row.info().occurredAt()),
+                                actions.stream().map(action -> action.entry().at()))
+                        .min(Comparator.naturalOrder()))
+                .orElse(Instant.EPOCH);
+    }
+
+    Optional<Instant> publishedAt() {
+        return ownRows().stream()
+                .filter(SeenRow::isPublished)
+                .map(row -> row.info().since())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Whether it or a copy is quarantined or blocks the aggregate. */
+    boolean needsAttention() {
+        return rows.stream()
+                .anyMatch(row -> row.info().state() == EventState.QUARANTINED
+                        || row.heldAt().equals(Optional.of(row.id())));
+    }
+
+    /** How the inbox identifies it; empty if the id of a copy's original is not known. */
+    Optional<ReceivedEvent> received() {
+        if (!copies().isEmpty() && ownChannel().isEmpty()) {
+            return first(copies().stream(), SeenRow::received);
+        }
+        boolean onlyCopyId = actions.stream()
+                .anyMatch(action ->
+                        action.isAboutCopy() && action.entry().eventId().equals(uuid(id)));
+        return onlyCopyId || id.isBlank() ? Optional.empty() : Optional.of(ReceivedEvent.of(id));
+    }
+
+    EventView.State state() {
+        SeenRow row = own().orElse(null);
+        if (row == null) {
+            if (discard().isPresent()) {
+                return EventView.State.DISCARDED;
+            }
+            return ownChannel().isPresent() && copies().isEmpty() ? EventView.State.UNKNOWN : EventView.State.RECEIVED;
+        }
+        return switch (row.info().state()) {
+            case PENDING -> EventView.State.PENDING;
+            case WAITING -> EventView.State.WAITING;
+            case QUARANTINED ->
+                row.isSkipped() && publishedAt().isEmpty() ? EventView.State.SKIPPED : EventView.State.QUARANTINED;
+            case PUBLISHED -> EventView.State.PUBLISHED;
+        };
+    }
+
+    private static <S, T> Optional<T> first(Stream<S> items, Function<S, Optional<T>> value) {
+        return items.flatMap(item -> value.apply(item).stream()).findFirst();
+    }
+}
