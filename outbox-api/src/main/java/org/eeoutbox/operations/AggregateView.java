@@ -16,7 +16,7 @@ public interface AggregateView {
     AggregateRef aggregate();
 
     /**
-     * Lists its newest events, and any older ones that are quarantined or block it.
+     * Lists its newest events, and up to as many older ones that are quarantined or block it.
      *
      * @return newest first, each event once; empty if the tables have none
      */

@@ -44,6 +44,7 @@ final class AggregateQuery {
         List<EventFacts> all = groups.events();
         List<EventFacts> shown = IntStream.range(0, all.size())
                 .filter(place -> place < paging.size() || all.get(place).needsAttention())
+                .limit(2L * paging.size())
                 .mapToObj(all::get)
                 .toList();
         List<EventView> events = new EventDescriber(lookup, owned(), shown).describe(shown);

@@ -2,13 +2,17 @@ package org.eeoutbox.jpa.operations;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
 import org.eeoutbox.jpa.operations.InboxEvidence.Doubtful;
 import org.eeoutbox.jpa.operations.InboxEvidence.Finding;
 import org.eeoutbox.jpa.operations.InboxEvidence.Processed;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.ConsumerView.State;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,13 +20,43 @@ import org.jspecify.annotations.NullMarked;
  * Decides what has become of one event at one consumer. The strongest evidence counts: the inbox's key, then the consumer's
  * parked copy, then the event's own row. Neither a published event nor a delivered copy shows that a consumer was called.
  *
- * @param copies the event's copies for this consumer
- * @param actions the operations on those, and on discarded ones; newest first
  * @param named whether the error in the event's own row is this consumer's
+ * @param stackTraces by row
  */
 @NullMarked
-record ConsumerFacts(
-        String name, EventFacts event, Finding inbox, List<SeenRow> copies, List<SeenAction> actions, boolean named) {
+record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTenant, Map<UUID, String> stackTraces) {
+
+    /** The event's rows on the consumer's own channel, and the operations there, newest first. */
+    record Traces(List<SeenRow> rows, List<SeenAction> actions) {
+
+        Traces only(Predicate<UUID> ids) {
+            return new Traces(
+                    rows.stream().filter(row -> ids.test(row.id())).toList(),
+                    actions.stream()
+                            .filter(action ->
+                                    action.entry().eventId().filter(ids).isPresent())
+                            .toList());
+        }
+
+        boolean isEmpty() {
+            return rows.isEmpty() && actions.isEmpty();
+        }
+
+        Optional<SeenRow> current() {
+            return EventFacts.current(rows);
+        }
+
+        Optional<SeenRow> undelivered() {
+            return current().filter(row -> !row.isPublished());
+        }
+
+        /** A row that remains shows that only a duplicate or a replay was discarded. */
+        Optional<SeenAction> discard() {
+            return actions.stream()
+                    .filter(action -> action.isDiscard() && rows.isEmpty())
+                    .findFirst();
+        }
+    }
 
     /** The state, the reason for it, and the row that has the attempts. */
     private record Conclusion(State state, String explanation, Optional<Instant> since, Optional<SeenRow> row) {
@@ -45,25 +79,66 @@ record ConsumerFacts(
         }
     }
 
-    ConsumerView view(boolean ofTenant) {
-        Optional<SeenRow> copy = EventFacts.current(copies);
-        Conclusion conclusion = conclude(copy, ofTenant);
-        Optional<SeenRow> failed = conclusion.row().filter(row -> row.isCopy() || named);
+    ConsumerView view(Finding inbox, Traces all, Optional<ConsumerView> reprocessing) {
+        List<UUID> requests = event.requests();
+        Traces copies = all.only(id -> !requests.contains(id));
+        Conclusion conclusion = conclude(inbox, copies);
+        boolean ended = conclusion.state() == State.DISCARDED || conclusion.state() == State.UNKNOWN;
+        if (ended
+                && reprocessing
+                        .filter(request -> request.state() == State.PROCESSED)
+                        .isPresent()) {
+            conclusion = new Conclusion(
+                    State.PROCESSED,
+                    "It was processed at an operator's request.",
+                    reprocessing.get().since(),
+                    Optional.empty());
+        }
+        return view(conclusion, copies.current(), reprocessing, all.actions());
+    }
+
+    /** A request to reprocess is stored like a copy, and has a key of its own. */
+    ConsumerView ofRequest(Finding inbox, Traces request) {
+        Conclusion conclusion;
+        SeenRow row = request.undelivered().orElse(null);
+        if (inbox instanceof Processed processed) {
+            conclusion = new Conclusion(
+                    State.PROCESSED, "The inbox has the request's key.", Optional.of(processed.at()), Optional.empty());
+        } else if (row != null) {
+            conclusion = row.info().state() == EventState.QUARANTINED
+                    ? Conclusion.of(State.QUARANTINED, "The request is quarantined until an operator decides.", row)
+                    : Conclusion.of(State.WAITING, "The request waits for the consumer.", row);
+        } else {
+            conclusion = request.discard()
+                    .map(action -> Conclusion.discarded("the request.", action))
+                    .orElseGet(() -> withoutEvidence(
+                            inbox, "The request has ended, but the inbox has no key for it. The consumer may"));
+        }
+        return view(conclusion, request.current(), Optional.empty(), request.actions());
+    }
+
+    private ConsumerView view(
+            Conclusion conclusion,
+            Optional<SeenRow> copy,
+            Optional<ConsumerView> reprocessing,
+            List<SeenAction> actions) {
+        Optional<EventInfo> failed =
+                conclusion.row().filter(row -> row.isCopy() || named).map(SeenRow::info);
         return new Views.Consumer(
                 name,
                 conclusion.state(),
                 conclusion.explanation(),
                 conclusion.since(),
-                failed.flatMap(row -> row.info().failure()),
-                Optional.empty(),
+                failed.flatMap(EventInfo::failure),
+                failed.filter(EventInfo::hasFailed).map(row -> stackTraces.get(row.id())),
                 copy.map(SeenRow::info),
                 conclusion.row().flatMap(SeenRow::blockedBy),
-                Optional.empty(),
+                reprocessing,
                 actions.stream().map(SeenAction::entry).toList());
     }
 
-    private Conclusion conclude(Optional<SeenRow> copy, boolean ofTenant) {
-        Optional<SeenRow> undelivered = copy.filter(row -> !row.isPublished());
+    private Conclusion conclude(Finding inbox, Traces copies) {
+        Optional<SeenRow> undelivered = copies.undelivered();
         if (inbox instanceof Processed processed) {
             return new Conclusion(
                     State.PROCESSED,
@@ -75,25 +150,34 @@ record ConsumerFacts(
         if (undelivered.isPresent()) {
             return ofCopy(undelivered.get());
         }
-        Optional<SeenAction> discard = actions.stream()
-                .filter(action -> action.isDiscard() && copy.isEmpty() && !isReplayedAfter(action))
-                .findFirst();
+        Optional<SeenAction> discard = copies.discard().filter(action -> !isReplayedAfter(action));
         if (discard.isPresent()) {
             return Conclusion.discarded("its parked copy.", discard.get());
         }
-        if (inbox instanceof Doubtful doubtful && !named) {
-            return Conclusion.unknown(doubtful.reason());
+        Optional<SeenRow> delivered = copies.current();
+        if (delivered.isPresent() && !named) {
+            return delivered.get().isPlaceholder()
+                    ? Conclusion.unknown("The consumer did not take this type. Its copy has only kept the order.")
+                    : withoutEvidence(
+                            inbox, "Its parked copy was delivered, but the inbox has no key. The consumer may");
         }
-        Optional<SeenRow> unpublished = event.own().filter(row -> !row.isPublished());
-        if (unpublished.isPresent() && (copy.isEmpty() || named)) {
+        // A row that was tried may have failed for one consumer only, so a missing key must show that this one is not
+        // done.
+        boolean notDone = named || !(inbox instanceof Doubtful);
+        Optional<SeenRow> unpublished = event.own()
+                .filter(row ->
+                        !row.isPublished() && (notDone || row.info().failure().isEmpty()));
+        if (unpublished.isPresent()) {
             return ofEvent(unpublished.get());
         }
-        if (event.discard().isPresent() && copy.isEmpty()) {
+        if (event.discard().isPresent() && notDone) {
             return Conclusion.discarded(
                     "the event, and nothing shows that this consumer had processed it.",
                     event.discard().get());
         }
-        return withoutEvidence(copy, ofTenant);
+        return withoutEvidence(
+                inbox,
+                "The inbox has no key. The consumer may not have received it yet, not take this type, have skipped it or");
     }
 
     /** A replay gives the consumer another delivery. */
@@ -107,7 +191,7 @@ record ConsumerFacts(
     private static Conclusion ofCopy(SeenRow copy) {
         if (copy.isSkipped()) {
             return Conclusion.of(
-                    State.SKIPPED, "Its parked copy is quarantined, and later events have passed it.", copy);
+                    State.SKIPPED, "Its parked copy is quarantined, and no longer blocks later events.", copy);
         }
         if (copy.info().state() == EventState.QUARANTINED) {
             return Conclusion.of(State.QUARANTINED, "Its parked copy is quarantined until an operator decides.", copy);
@@ -121,7 +205,7 @@ record ConsumerFacts(
     private Conclusion ofEvent(SeenRow row) {
         return switch (event.state()) {
             case SKIPPED ->
-                Conclusion.of(State.SKIPPED, "The event is quarantined, and later ones have passed it.", row);
+                Conclusion.of(State.SKIPPED, "The event is quarantined, and no longer blocks later ones.", row);
             case QUARANTINED ->
                 Conclusion.of(State.QUARANTINED, "The event is quarantined until an operator decides.", row);
             default ->
@@ -134,16 +218,11 @@ record ConsumerFacts(
         };
     }
 
-    private static Conclusion withoutEvidence(Optional<SeenRow> delivered, boolean ofTenant) {
-        if (delivered.filter(SeenRow::isPlaceholder).isPresent()) {
-            return Conclusion.unknown(
-                    "The consumer did not take this type when the copy was parked to keep the order.");
-        }
-        String retired = ofTenant ? " A retired tenant's events are dropped." : "";
-        return Conclusion.unknown((delivered.isPresent()
-                        ? "Its parked copy was delivered, but the inbox has no key. The consumer may not be @Idempotent,"
-                        : "The inbox has no key. The consumer may not have received it yet, not take this type, have"
-                                + " skipped it or not be @Idempotent,")
-                + " or the key may have expired." + retired);
+    private Conclusion withoutEvidence(Finding inbox, String beginning) {
+        return Conclusion.unknown(
+                inbox instanceof Doubtful doubtful
+                        ? doubtful.reason()
+                        : beginning + " not be @Idempotent, or the key may have expired."
+                                + (ofTenant ? " A retired tenant's events are dropped." : ""));
     }
 }

@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,10 +12,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.eeoutbox.internal.consumer.Parking;
+import java.util.stream.Stream;
+import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.InboxEvidence.Absent;
 import org.eeoutbox.jpa.operations.InboxEvidence.Doubtful;
@@ -22,14 +26,15 @@ import org.eeoutbox.jpa.operations.InboxEvidence.Processed;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Turns the facts about an aggregate's events into views, and decides which consumers each one lists.
  *
- * <p>No table lists subscriptions. A channel's consumers are taken to be those that have a key or a copy of any of these events
- * from it, and those that park where such a consumer does. A broker's incoming channel need not have the outgoing one's name.
+ * <p>A broker's incoming channel need not have the outgoing one's name. So besides the {@link Subscriptions} of that name, a
+ * channel has the consumers with a key or a copy of any of these events from it, and those of the channels with such a copy.
  */
 @NullMarked
 final class EventDescriber {
@@ -38,11 +43,15 @@ final class EventDescriber {
     private static final Pattern METHOD =
             Pattern.compile("(?:[\\w$]+\\.)*(?:\\w+\\$)*(\\p{Lu}\\w*)\\.\\p{Ll}[\\w$]*(?=: )");
 
+    private static final int MAX_STACK_TRACES = 200;
+
     private final Lookup lookup;
     private final Optional<AggregateRef> aggregate;
     private final Optional<String> tenant;
     private final InboxEvidence inbox;
+    private final Subscriptions subscriptions;
     private final Map<Optional<String>, Set<String>> consumersByChannel = new HashMap<>();
+    private final Map<UUID, String> stackTraces = new HashMap<>();
 
     EventDescriber(Lookup lookup, AggregateRef aggregate, List<EventFacts> context) throws SQLException {
         this(lookup, Optional.of(aggregate), aggregate.tenant(), context);
@@ -54,68 +63,47 @@ final class EventDescriber {
         this.lookup = lookup;
         this.aggregate = aggregate;
         this.tenant = tenant;
-        this.inbox = new InboxEvidence(
-                lookup,
-                tenant,
-                context.stream().flatMap(event -> event.received().stream()).toList());
+        List<ReceivedEvent> keyed = new ArrayList<>();
+        for (EventFacts event : context) {
+            event.received().ifPresent(keyed::add);
+            event.requests().forEach(request -> keyed.add(keyOf(request)));
+        }
+        this.inbox = new InboxEvidence(lookup, tenant, keyed);
+        this.subscriptions = new Subscriptions(lookup);
         Map<Optional<String>, List<EventFacts>> byChannel =
                 context.stream().collect(Collectors.groupingBy(EventFacts::channel));
         for (Map.Entry<Optional<String>, List<EventFacts>> channel : byChannel.entrySet()) {
-            consumersByChannel.put(channel.getKey(), consumers(channel.getKey(), channel.getValue()));
+            consumersByChannel.put(channel.getKey(), consumers(channel.getValue()));
         }
     }
 
-    private Set<String> consumers(Optional<String> channel, List<EventFacts> events) throws SQLException {
+    private static ReceivedEvent keyOf(UUID request) {
+        return ReceivedEvent.of("reprocess:" + request);
+    }
+
+    private Set<String> consumers(List<EventFacts> events) throws SQLException {
         Set<String> consumers = new TreeSet<>();
-        Set<String> parking = new HashSet<>();
+        Set<String> incoming = new HashSet<>();
         for (EventFacts event : events) {
-            parking.addAll(event.parkingChannels());
-            for (String consumer : inbox.consumers()) {
-                if (event.received()
-                        .flatMap(received -> inbox.firstUse(consumer, received.id()))
-                        .isPresent()) {
-                    consumers.add(consumer);
-                }
+            event.channel().ifPresent(incoming::add);
+            for (String channel : event.parkingChannels()) {
+                incoming.add(ParkingChannel.parse(channel).orElseThrow().channel());
+                consumers.add(subscriptions.consumerOf(channel));
             }
+            event.received()
+                    .ifPresent(received ->
+                            consumers.addAll(inbox.firstUses(received.id()).keySet()));
         }
-        if (channel.isEmpty()) {
-            return consumers;
-        }
-        List<ParkingChannel> registered = lookup.registeredChannels().stream()
-                .flatMap(name -> ParkingChannel.parse(name).stream())
-                .toList();
-        Set<String> incoming = new HashSet<>(Set.of(channel.get()));
-        parking.forEach(
-                name -> incoming.add(ParkingChannel.parse(name).orElseThrow().channel()));
-        for (String consumer : consumers) {
-            List<ParkingChannel> own = registered.stream()
-                    .filter(each -> each.consumer().equals(consumer))
-                    .toList();
-            if (own.size() == 1) {
-                incoming.add(own.get(0).channel());
-            }
-        }
-        for (String name : lookup.registeredChannels()) {
-            ParkingChannel.parse(name)
-                    .filter(each -> incoming.contains(each.channel()))
-                    .ifPresent(each -> parking.add(name));
-        }
-        for (String name : parking) {
-            consumers.add(consumerOf(name));
-        }
+        Instant oldest = events.stream()
+                .map(EventFacts::time)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        consumers.addAll(subscriptions.of(incoming, oldest));
         return consumers;
     }
 
-    /** The channel's name may have been cut to length, while the inbox has the consumer's whole name. */
-    private String consumerOf(String channel) throws SQLException {
-        ParkingChannel parts = ParkingChannel.parse(channel).orElseThrow();
-        return lookup.consumers().stream()
-                .filter(consumer -> Parking.channel(parts.channel(), consumer).equals(channel))
-                .findFirst()
-                .orElse(parts.consumer());
-    }
-
     List<EventView> describe(List<EventFacts> events) throws SQLException {
+        readStackTraces(events);
         List<EventView> views = new ArrayList<>();
         for (EventFacts event : events) {
             Optional<SeenRow> own = event.own();
@@ -130,11 +118,40 @@ final class EventDescriber {
                     own.map(SeenRow::info),
                     event.publishedAt(),
                     own.flatMap(SeenRow::blockedBy),
-                    Optional.empty(),
+                    own.filter(row -> row.info().hasFailed()).map(row -> stackTraces.get(row.id())),
                     consumers(event),
                     event.actions().stream().map(SeenAction::entry).toList()));
         }
         return List.copyOf(views);
+    }
+
+    /** Apart from the rows, since a stack trace is long, and most rows that were read may not be shown. */
+    private void readStackTraces(List<EventFacts> events) throws SQLException {
+        List<EventInfo> failed = events.stream()
+                .flatMap(event -> Stream.concat(event.ownRows().stream(), event.copies().stream()))
+                .map(SeenRow::info)
+                .filter(EventInfo::hasFailed)
+                .toList();
+        if (failed.isEmpty() || !lookup.hasVersion(6)) {
+            return;
+        }
+        if (failed.size() > MAX_STACK_TRACES) {
+            lookup.note("Only the newest " + MAX_STACK_TRACES + " failures have their stack traces here.");
+        }
+        Map<EventState, List<UUID>> byState = failed.stream()
+                .limit(MAX_STACK_TRACES)
+                .collect(Collectors.groupingBy(
+                        EventInfo::state, Collectors.mapping(EventInfo::id, Collectors.toList())));
+        for (Map.Entry<EventState, List<UUID>> ids : byState.entrySet()) {
+            String table = Place.of(ids.getKey()).table();
+            lookup.list(
+                            table,
+                            row -> Map.entry(lookup.sql().syntax().uuid(row, 1), row.getString(2)),
+                            "SELECT id, stack_trace FROM " + table + " WHERE stack_trace IS NOT NULL AND "
+                                    + Lookup.in("id", ids.getValue()),
+                            ids.getValue().toArray())
+                    .forEach(trace -> stackTraces.put(trace.getKey(), trace.getValue()));
+        }
     }
 
     private List<ConsumerView> consumers(EventFacts event) throws SQLException {
@@ -143,37 +160,40 @@ final class EventDescriber {
         failed.ifPresent(names::add);
         Map<String, String> parkedFor = new HashMap<>();
         for (String channel : event.parkingChannels()) {
-            parkedFor.put(channel, consumerOf(channel));
+            parkedFor.put(channel, subscriptions.consumerOf(channel));
         }
         List<ConsumerView> views = new ArrayList<>();
         for (String name : names) {
-            views.add(new ConsumerFacts(
-                            name,
-                            event,
-                            finding(name, event),
-                            event.copies().stream()
-                                    .filter(copy -> name.equals(parkedFor.get(copy.channel())))
-                                    .toList(),
-                            event.actions().stream()
-                                    .filter(action -> name.equals(parkedFor.get(action.channel())))
-                                    .toList(),
-                            failed.equals(Optional.of(name)))
-                    .view(tenant.isPresent()));
+            ConsumerFacts.Traces traces = new ConsumerFacts.Traces(
+                    event.copies().stream()
+                            .filter(copy -> name.equals(parkedFor.get(copy.channel())))
+                            .toList(),
+                    event.actions().stream()
+                            .filter(action -> name.equals(parkedFor.get(action.channel())))
+                            .toList());
+            ConsumerFacts facts =
+                    new ConsumerFacts(name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
+            Optional<ConsumerView> reprocessing = event.requests().stream()
+                    .filter(request -> !traces.only(request::equals).isEmpty())
+                    .findFirst()
+                    .map(request ->
+                            facts.ofRequest(finding(name, Optional.of(keyOf(request))), traces.only(request::equals)));
+            views.add(facts.view(finding(name, event.received()), traces, reprocessing));
         }
         return List.copyOf(views);
     }
 
-    private Finding finding(String consumer, EventFacts event) {
-        return event.received()
-                .map(received -> inbox.of(consumer, received))
-                .orElseGet(() -> lookup.canRead(InboxEvidence.KEYS)
-                        ? new Absent()
-                        : new Doubtful("The database user may not read the inbox."));
+    private Finding finding(String consumer, Optional<ReceivedEvent> event) {
+        Finding finding = event.map(received -> inbox.of(consumer, received))
+                .orElseGet(() -> new Doubtful("The event's ID is not known, so the inbox cannot show it."));
+        return finding instanceof Absent && subscriptions.lacksInbox(consumer)
+                ? new Doubtful("The consumer is not @Idempotent, so nothing records its calls.")
+                : finding;
     }
 
     /**
      * Without parking, a local event's row has one error for all consumers. It names a method, and no table maps that to a
-     * consumer's name. So the method is listed itself, unless a consumer has its class's name.
+     * consumer. So the method is listed itself, unless only one consumer can be meant, or only one has its class's name.
      */
     private Optional<String> failedConsumer(EventFacts event, Set<String> listed) {
         String error = event.own()
@@ -181,12 +201,17 @@ final class EventDescriber {
                 .map(EventInfo.Failure::error)
                 .orElse("");
         Matcher method = METHOD.matcher(error);
-        Optional<String> className = method.lookingAt() ? Optional.of(method.group(1)) : Optional.empty();
-        return listed.stream()
-                .filter(name -> !(finding(name, event) instanceof Processed))
-                .filter(name -> error.startsWith(name + ": ")
-                        || className.filter(name::equalsIgnoreCase).isPresent())
-                .findFirst()
-                .or(() -> className.map(found -> method.group()));
+        if (!method.lookingAt()) {
+            return listed.stream().filter(name -> error.startsWith(name + ": ")).findFirst();
+        }
+        List<String> candidates = listed.stream()
+                .filter(name -> !(finding(name, event.received()) instanceof Processed))
+                .toList();
+        if (candidates.size() > 1 || !subscriptions.areComplete(event.channel().orElseThrow())) {
+            candidates = candidates.stream()
+                    .filter(method.group(1)::equalsIgnoreCase)
+                    .toList();
+        }
+        return Optional.of(candidates.size() == 1 ? candidates.get(0) : method.group());
     }
 }

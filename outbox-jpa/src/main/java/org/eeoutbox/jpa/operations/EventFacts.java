@@ -5,8 +5,10 @@ import static java.util.Comparator.comparing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -112,6 +114,26 @@ final class EventFacts {
         rows.forEach(row -> ids.add(row.id()));
         actions.forEach(action -> action.entry().eventId().ifPresent(ids::add));
         return ids;
+    }
+
+    /** The ids of the requests to process it again, newest first. The audit also has those that were discarded. */
+    List<UUID> requests() {
+        Map<UUID, Instant> requested = new HashMap<>();
+        rows.stream()
+                .filter(SeenRow::isRequest)
+                .forEach(row -> requested.put(row.id(), row.info().occurredAt()));
+        for (SeenAction action : actions) {
+            if (action.entry().action().equals("reprocess") && action.isDone()) {
+                action.entry()
+                        .eventId()
+                        .ifPresent(
+                                request -> requested.put(request, action.entry().at()));
+            }
+        }
+        return requested.entrySet().stream()
+                .sorted(Map.Entry.<UUID, Instant>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The channels on which it has or had parked copies. */

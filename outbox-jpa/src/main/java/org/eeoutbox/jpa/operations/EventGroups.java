@@ -32,12 +32,13 @@ final class EventGroups {
     EventGroups(String aggregateId, Collection<SeenRow> rows, List<SeenAction> actions) {
         this.aggregateId = aggregateId;
         rows.forEach(this::add);
-        // An entry that names no original may be about the same copy as one that does.
+
         for (SeenAction action : actions) {
             if (action.isDone() && !action.isAboutCopy()) {
                 action.entry().eventId().ifPresent(id -> byRowId.computeIfAbsent(id, key -> event(id.toString())));
             }
         }
+        // An entry that names no original may be about the same copy as one that does.
         actions.stream().filter(action -> action.originId().isPresent()).forEach(this::link);
         actions.stream().filter(action -> action.origin().isPresent()).forEach(this::link);
         actions.stream().filter(SeenAction::isDone).forEach(this::link);

@@ -37,17 +37,19 @@ record EventSearch(Lookup lookup) {
     /** The events with this id, with their consumers. */
     List<EventView> views(String id, Optional<String> tenant) throws SQLException {
         Set<AggregateRef> aggregates = aggregates(id);
+        boolean known = !aggregates.isEmpty();
         aggregates.removeIf(aggregate -> !belongs(aggregate, tenant));
         if (aggregates.isEmpty()) {
             InboxEvidence inbox = new InboxEvidence(lookup, tenant, List.of(ReceivedEvent.of(id)));
-            for (String consumer : inbox.consumers()) {
-                Instant at = inbox.firstUse(consumer, id).orElse(null);
-                if (at != null) {
-                    aggregates.addAll(deliveredCopies(id, at.minusSeconds(1), Optional.of(at.plus(SETTLEMENT))));
-                }
+            if (known && !inbox.isKeyedByTenant()) {
+                return List.of(); // It is another tenant's.
+            }
+            Map<String, Instant> keys = inbox.firstUses(id);
+            for (Instant at : keys.values()) {
+                aggregates.addAll(deliveredCopies(id, at.minusSeconds(1), Optional.of(at.plus(SETTLEMENT))));
             }
             aggregates.removeIf(aggregate -> !belongs(aggregate, tenant));
-            if (aggregates.isEmpty() && !inbox.consumers().isEmpty()) {
+            if (aggregates.isEmpty() && !keys.isEmpty()) {
                 List<EventFacts> received = List.of(new EventFacts(id));
                 return new EventDescriber(lookup, Optional.empty(), tenant, received).describe(received);
             }
@@ -86,9 +88,7 @@ record EventSearch(Lookup lookup) {
         Set<UUID> ids = new LinkedHashSet<>(Set.of(event));
         for (AggregateRef aggregate : aggregates) {
             for (EventFacts facts : new AggregateQuery(lookup, aggregate).facts(id)) {
-                boolean isCopy =
-                        facts.copies().stream().anyMatch(copy -> copy.id().equals(event));
-                if (facts.id().equals(id) && !isCopy) {
+                if (facts.id().equals(id)) {
                     ids.addAll(facts.rowIds());
                 }
             }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.eeoutbox.ReceivedEvent;
@@ -52,6 +53,7 @@ final class InboxEvidence {
 
     private final Lookup lookup;
     private final Optional<String> tenant;
+    private final List<String> candidates;
     private final Map<Key, Instant> keys = new HashMap<>();
     private final Set<Marker> markers = new HashSet<>();
 
@@ -64,7 +66,8 @@ final class InboxEvidence {
             ids.add(event.id());
             event.idScope().ifPresent(scope -> ids.add(InboxKeyNames.scoped(event)));
         }
-        readKeys(lookup.consumers(), ids);
+        candidates = ids.isEmpty() ? List.of() : lookup.consumers();
+        readKeys(candidates, ids);
         if (!keys.isEmpty() && lookup.hasVersion(MARKERS_VERSION)) {
             readMarkers();
         }
@@ -112,7 +115,7 @@ final class InboxEvidence {
     }
 
     /** The consumers that have a key with the id of any of the events. */
-    Set<String> consumers() {
+    private Set<String> consumers() {
         return keys.keySet().stream().map(Key::consumer).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -140,8 +143,17 @@ final class InboxEvidence {
         return at == null ? new Absent() : new Processed(at);
     }
 
-    /** When a consumer stored the first key of any event with this id. */
-    Optional<Instant> firstUse(String consumer, String id) {
-        return Optional.ofNullable(keys.get(new Key(consumer, id)));
+    /** Whether tenants may have used any of the ids for different events. */
+    boolean isKeyedByTenant() {
+        return !markers.isEmpty();
+    }
+
+    /** When each consumer stored the first key of any event with this id. */
+    Map<String, Instant> firstUses(String id) {
+        Map<String, Instant> uses = new TreeMap<>();
+        for (String consumer : candidates) {
+            Optional.ofNullable(keys.get(new Key(consumer, id))).ifPresent(at -> uses.put(consumer, at));
+        }
+        return uses;
     }
 }

@@ -129,6 +129,11 @@ record SeenRow(EventInfo info, Map<String, String> headers, Optional<UUID> heldA
         }
     }
 
+    /** Whether it is an operator's request to process an event again. */
+    boolean isRequest() {
+        return headers.containsKey("outbox.reprocess");
+    }
+
     /** Whether a copy only keeps its aggregate's order, since its consumer has no method for the event. */
     boolean isPlaceholder() {
         return !headers.containsKey("outbox.method")
