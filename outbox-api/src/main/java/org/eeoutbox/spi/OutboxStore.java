@@ -17,8 +17,17 @@ import org.eeoutbox.OutboxEvent;
 public interface OutboxStore {
 
     /**
+     * Names the consumers that this relay can call for a stored event, so that operators can ask them to
+     * {@linkplain org.eeoutbox.operations.OutboxOperations#reprocess reprocess} one. Called at most once, before {@link #open},
+     * and does not reach the database. The relay polls their channels {@code <channel>@<consumer>} also if it has not opened them.
+     *
+     * @param consumers ignored by default
+     */
+    default void offer(Collection<ServedConsumer> consumers) {}
+
+    /**
      * Makes the store ready for a set of channels: checks the schema and registers what it does not know yet. Called
-     * once, before any other method.
+     * once, before any method but {@link #offer}.
      *
      * @param channels all channels that this relay serves
      * @throws org.eeoutbox.OutboxConfigurationException if the tables are not there or do not fit
@@ -95,6 +104,15 @@ public interface OutboxStore {
     default void rest() {}
 
     /**
+     * A consumer that a relay can call.
+     *
+     * @param channel as {@code @Incoming} names it
+     * @param name the consumer's name
+     * @param idempotent whether it uses the inbox
+     */
+    record ServedConsumer(String channel, String name, boolean idempotent) {}
+
+    /**
      * How much one claim may take.
      *
      * @param rows the most events
@@ -144,6 +162,16 @@ public interface OutboxStore {
          * @return what is wrong with it; empty if nothing is
          */
         Optional<RowFault> fault();
+
+        /**
+         * Attaches the stack trace that the store may keep with the error, if the result is settled as {@link Failed}.
+         *
+         * @param stackTrace of any length and content
+         * @return the same event; by default this object, without the trace
+         */
+        default Claimed withStackTrace(String stackTrace) {
+            return this;
+        }
     }
 
     /**

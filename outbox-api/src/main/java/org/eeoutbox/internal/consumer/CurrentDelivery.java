@@ -2,6 +2,7 @@ package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Method;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
@@ -13,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param method the consumer
  * @param metadata its event
  * @param outcome collects how the call goes
+ * @param request the id of the operator's {@link ReprocessRequest} that the call carries out, if it does
  */
 @NullMarked
-public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome outcome) {
+public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome outcome, Optional<UUID> request) {
 
     private static final ThreadLocal<CurrentDelivery> CURRENT = new ThreadLocal<>();
 

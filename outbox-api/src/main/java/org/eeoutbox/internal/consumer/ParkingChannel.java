@@ -18,6 +18,12 @@ public record ParkingChannel(String channel, String consumer) {
     /** The header with the id under which a parked event was received. */
     public static final String ORIGINAL_ID = "ce.id";
 
+    /** The header with the consumer's method that takes a parked event. A copy without it only keeps its aggregate's order. */
+    public static final String METHOD = "outbox.method";
+
+    /** The header with the failure that a parked event reports in place of its first call. */
+    public static final String FAILURE = "outbox.failure";
+
     private static final Pattern SHORTENED =
             Pattern.compile("(?s)(.{" + (OutboxMessage.MAX_CHANNEL - 9) + "})(~\\p{XDigit}{8})");
 

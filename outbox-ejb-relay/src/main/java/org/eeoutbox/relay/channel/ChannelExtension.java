@@ -203,11 +203,15 @@ public class ChannelExtension implements Extension {
     /**
      * The broker-specific side of a channel.
      *
-     * @param channel one of {@link #channels()}
+     * @param channel one of {@link #channels()}, or a consumer's own
      * @return what its binding has returned
      */
     public BoundChannel bound(String channel) {
-        return plan.channel(channel).outgoing().orElseThrow().settings().bound();
+        return plan.channel(channel)
+                .outgoing()
+                .orElseGet(() -> ChannelPlan.Outgoing.local(channel))
+                .settings()
+                .bound();
     }
 
     /**

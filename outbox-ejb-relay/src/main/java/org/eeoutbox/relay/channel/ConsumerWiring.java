@@ -54,7 +54,8 @@ public final class ConsumerWiring {
             return Optional.empty();
         }
         ConfigReader reader = new ConfigReader(facts.config());
-        var defaults = new DeliveryEngine.Defaults(RelaySettings.source(reader), RelaySettings.workers(reader));
+        var defaults = new DeliveryEngine.Defaults(
+                RelaySettings.source(reader), RelaySettings.workers(reader), plan.relayed());
         boolean parks =
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);

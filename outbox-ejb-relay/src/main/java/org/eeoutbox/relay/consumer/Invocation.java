@@ -56,8 +56,8 @@ public final class Invocation {
         try (Requests.Request request = invoker.requests().open()) {
             request.activate();
             Object payload = invoker.payload(target, choice, call.event());
-            CurrentDelivery delivery =
-                    new CurrentDelivery(target.consumer().method(), call.event().metadata(), call.outcome());
+            CurrentDelivery delivery = new CurrentDelivery(
+                    target.consumer().method(), call.event().metadata(), call.outcome(), attempt.request());
             target.call(invoker.beanManager(), invoker.support(), payload, delivery, attempt);
             return true;
         }

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -42,6 +44,7 @@ import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +60,9 @@ public final class DeliveryEngine {
      *
      * @param source the CloudEvents source of local events
      * @param localConcurrency the default concurrency of a local channel
+     * @param relayed the channels that the relay has in its plan
      */
-    public record Defaults(String source, int localConcurrency) {}
+    public record Defaults(String source, int localConcurrency, Set<String> relayed) {}
 
     /** The local and parked channels of a listed store. */
     private record Listed(Store store, Map<String, LocalDestination> destinations) {
@@ -79,6 +83,7 @@ public final class DeliveryEngine {
     private final Map<String, Listed> listed = new ConcurrentHashMap<>();
     private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
+    private final List<ServedConsumer> served = new ArrayList<>();
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
@@ -110,15 +115,21 @@ public final class DeliveryEngine {
                     row -> events.local(row, defaults.source()), dispatcher::whyUnknown, /* batches= */ true);
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }
-        events.holds().forEach((consumer, hold) -> {
-            var consumers = new LocalDestination.Consumers(
-                    row -> events.parked(row, consumer, recorded -> true),
-                    copy -> events.whyUnknown(consumer, copy),
-                    /* batches= */ false);
-            destinations.put(
-                    hold.channel(),
-                    new LocalDestination(hold.channel(), scheduler, gate, consumers, routes.defaultStore()));
-        });
+        for (String consumer : dispatcher.consumers(channel)) {
+            String own = Parking.channel(channel, consumer);
+            // Without parking, it can still be asked to reprocess an event of the history, unless its channel's name is
+            // taken.
+            if (events.holds().containsKey(consumer)
+                    || (defaults.relayed().contains(channel)
+                            && !defaults.relayed().contains(own))) {
+                var consumers = new LocalDestination.Consumers(
+                        row -> events.parked(row, consumer, defaults.source(), recorded -> true),
+                        copy -> events.whyUnknown(consumer, copy),
+                        /* batches= */ false);
+                destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
+                served.add(new ServedConsumer(channel, consumer, dispatcher.isIdempotent(channel, consumer)));
+            }
+        }
     }
 
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
@@ -136,7 +147,7 @@ public final class DeliveryEngine {
 
     /** Adds the default store's local channels and those of its parked events to the publisher of the other channels. */
     public Publisher publisher(Publisher brokers) {
-        return new LocalPublisher(brokers, Map.copyOf(destinations));
+        return new LocalPublisher(brokers, Map.copyOf(destinations), List.copyOf(served));
     }
 
     /**
@@ -152,7 +163,7 @@ public final class DeliveryEngine {
         destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables)));
         Listed added = new Listed(store, Map.copyOf(own));
         Optional.ofNullable(listed.put(store.name(), added)).ifPresent(Listed::close);
-        return new LocalPublisher(brokers, added.destinations());
+        return new LocalPublisher(brokers, added.destinations(), List.copyOf(served));
     }
 
     /** Releases the channels of a listed store whose relay has stopped, and interrupts the calls that it has left behind. */

@@ -75,7 +75,7 @@ public final class ManualDelivery {
         Parked copy = parked.get(channel);
         Delivery delivery = copy == null
                 ? of(channel).local(row, source)
-                : copy.deliveries().parked(row, copy.consumer(), recorded -> recorded.kind() != Kind.WAIT);
+                : copy.deliveries().parked(row, copy.consumer(), source, recorded -> recorded.kind() != Kind.WAIT);
         return LocalNacks.of(run(delivery), /* inOwnStore= */ true).map(nack -> nack.delayedBy(NEVER));
     }
 

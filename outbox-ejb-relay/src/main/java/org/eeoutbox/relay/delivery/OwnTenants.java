@@ -21,6 +21,7 @@ import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +147,11 @@ public final class OwnTenants implements Publisher {
     @Override
     public void heartbeat() {
         publisher.heartbeat();
+    }
+
+    @Override
+    public List<ServedConsumer> consumers() {
+        return publisher.consumers();
     }
 
     @Override

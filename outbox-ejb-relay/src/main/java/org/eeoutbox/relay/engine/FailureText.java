@@ -38,7 +38,7 @@ public final class FailureText {
     }
 
     /** An application's exception may throw from any method. */
-    private static String text(Throwable cause) {
+    static String text(Throwable cause) {
         try {
             return Objects.requireNonNullElse(cause.toString(), cause.getClass().getName());
         } catch (RuntimeException | Error e) {

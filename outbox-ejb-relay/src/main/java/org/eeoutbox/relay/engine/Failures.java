@@ -65,7 +65,12 @@ final class Failures {
     Failed attempt(Claimed claimed, Throwable cause, boolean hopeless) {
         Optional<Duration> retryAfter = hopeless ? Optional.empty() : retryAfter(claimed);
         return new Failed(
-                claimed, true, kind(cause), FailureText.withRootCause(cause), retryAfter, holds(claimed.event()));
+                traced(claimed, cause),
+                true,
+                kind(cause),
+                FailureText.withRootCause(cause),
+                retryAfter,
+                holds(claimed.event()));
     }
 
     /** The back-off after a failed send; empty if that was the last attempt. */
@@ -85,7 +90,7 @@ final class Failures {
         Optional<Duration> retryAfter =
                 nack.kind() == ConsumerNack.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();
         return new Failed(
-                claimed,
+                traced(claimed, nack.getCause()),
                 true,
                 kind(nack.getCause()),
                 error,
@@ -96,7 +101,12 @@ final class Failures {
     /** An event that has failed so often through no fault of its own, but in the way of others. */
     Failed later(Claimed claimed, Throwable cause, int times) {
         Duration delay = Duration.ofNanos(backoff.after(times));
-        return new Failed(claimed, false, kind(cause), FailureText.withRootCause(cause), Optional.of(delay), true);
+        return new Failed(
+                traced(claimed, cause), false, kind(cause), FailureText.withRootCause(cause), Optional.of(delay), true);
+    }
+
+    private static Claimed traced(Claimed claimed, Throwable cause) {
+        return StackTrace.of(cause).map(claimed::withStackTrace).orElse(claimed);
     }
 
     /** Reports a failure that has been settled. */

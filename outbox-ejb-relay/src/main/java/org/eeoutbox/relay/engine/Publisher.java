@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
 /** Hands events to a broker. Called by several threads, never inside a transaction. */
 @FunctionalInterface
@@ -50,6 +51,11 @@ public interface Publisher {
 
     /** Lets the publisher inspect its clients. Called with each of the default store's {@link Relay#heartbeat}s. */
     default void heartbeat() {}
+
+    /** The consumers that have a {@linkplain #destination destination} of their own; the same at every call. */
+    default List<ServedConsumer> consumers() {
+        return List.of();
+    }
 
     /** The receiver of a channel's events; the same at every call. */
     default Destination destination(String channel) {

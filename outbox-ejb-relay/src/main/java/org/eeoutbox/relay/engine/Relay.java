@@ -12,7 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 
@@ -78,17 +80,25 @@ public final class Relay {
      */
     public Relay(
             OutboxStore store, Publisher publisher, Set<String> channels, RelayConfig config, RelayRuntime runtime) {
-        this(store, publisher, new Family(config, share(channels, config)), runtime, null);
+        this(
+                store,
+                publisher,
+                new Family(config, Set.copyOf(channels), share(channels, publisher, config)),
+                runtime,
+                null);
         this.channels.values().forEach(channel -> channel.destination().onCapacity(channel.shared()::capacityGrew));
     }
 
     /** What a relay has in common with its siblings. */
-    private record Family(RelayConfig config, Map<String, SharedChannel> channels) {}
+    private record Family(RelayConfig config, Set<String> opened, Map<String, SharedChannel> channels) {}
 
-    private static Map<String, SharedChannel> share(Set<String> channels, RelayConfig config) {
+    private static Map<String, SharedChannel> share(Set<String> channels, Publisher publisher, RelayConfig config) {
         Map<String, SharedChannel> shared = new LinkedHashMap<>();
-        channels.forEach(
-                name -> shared.put(name, new SharedChannel(config.policy(name).maxRate())));
+        Stream.concat(
+                        channels.stream(),
+                        publisher.consumers().stream().map(each -> Parking.channel(each.channel(), each.name())))
+                .forEach(name ->
+                        shared.put(name, new SharedChannel(config.policy(name).maxRate())));
         return shared;
     }
 
@@ -115,10 +125,16 @@ public final class Relay {
                     name, publisher.destination(name), family.channels().get(name), backoff, listeners);
             this.channels.put(name, channel);
             channel.destination().onStored(shard -> wake(Set.of(shard)));
-            for (int i = 0; i < config.workers(); i++) {
-                posts.add(new Post(new Worker(channel, context, runtime, demand)));
+            if (family.opened().contains(name)) {
+                for (int i = 0; i < config.workers(); i++) {
+                    posts.add(new Post(new Worker(channel, context, runtime, demand)));
+                }
+            } else {
+                // Only an operator's request comes here. A heartbeat starts the thread, unless somebody is told sooner.
+                posts.add(new Post(new Worker(channel, context, runtime, demand == null ? () -> {} : demand)));
             }
         }
+        store.offer(publisher.consumers());
     }
 
     /**
@@ -137,7 +153,7 @@ public final class Relay {
 
     /** The channels that it serves. */
     public Set<String> channels() {
-        return Set.copyOf(channels.keySet());
+        return family.opened();
     }
 
     /**
@@ -155,7 +171,9 @@ public final class Relay {
             tryToOpen();
             running = true;
             for (Post post : posts) {
-                man(post);
+                if (post.worker.needsThread()) {
+                    man(post);
+                }
             }
         } catch (RuntimeException e) {
             stop.request(clock.getAsLong());
@@ -235,7 +253,7 @@ public final class Relay {
         if (!open) {
             open();
         }
-        Set<ShardId> pending = store.pending(channels());
+        Set<ShardId> pending = store.pending(Set.copyOf(channels.keySet()));
         health.looked(!pending.isEmpty());
         listeners.looked(pending);
         wake(pending);

@@ -45,6 +45,12 @@ public final class ChannelStates implements RelayListener {
         channels.forEach(channel -> states.put(channel, new State()));
     }
 
+    /** The relay also reports on channels that carry only operators' requests, which are not watched. */
+    private State of(String channel) {
+        State state = states.get(channel);
+        return state == null ? new State() : state;
+    }
+
     Set<String> channels() {
         return states.keySet();
     }
@@ -85,7 +91,7 @@ public final class ChannelStates implements RelayListener {
         return new RelayListener() {
             @Override
             public void acked(OutboxEvent event, long nanos) {
-                State state = states.get(event.channel());
+                State state = of(event.channel());
                 state.confirmedAt = clock.getAsLong();
                 state.everConfirmed = true;
             }
@@ -100,7 +106,7 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void sent(OutboxEvent event) {
-        State state = states.get(event.channel());
+        State state = of(event.channel());
         if (state.unanswered.getAndIncrement() == 0) {
             state.progressAt = clock.getAsLong();
         }
@@ -108,7 +114,7 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void acked(OutboxEvent event, long nanos) {
-        State state = states.get(event.channel());
+        State state = of(event.channel());
         long now = clock.getAsLong();
         state.progressAt = now;
         state.confirmedAt = now;
@@ -125,12 +131,12 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void aborted(OutboxEvent event) {
-        states.get(event.channel()).unanswered.decrementAndGet();
+        of(event.channel()).unanswered.decrementAndGet();
     }
 
     @Override
     public void failed(OutboxEvent event, Throwable cause) {
-        State state = states.get(event.channel());
+        State state = of(event.channel());
         state.lastSendFailed = true;
         state.unanswered.decrementAndGet();
     }
@@ -138,7 +144,7 @@ public final class ChannelStates implements RelayListener {
     /** A failure that costs no attempt is the destination's. It counts until the retry, or until any event is acked. */
     @Override
     public void postponed(OutboxEvent event, int attempts, Duration delay) {
-        State state = states.get(event.channel());
+        State state = of(event.channel());
         if (attempts == 0 && state.lastSendFailed) {
             state.retryAt = clock.getAsLong() + delay.toNanos();
             state.turnedAway = true;
@@ -147,11 +153,11 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void paused(String channel, Duration delay, Throwable cause) {
-        states.get(channel).open = true;
+        of(channel).open = true;
     }
 
     @Override
     public void resumed(String channel) {
-        states.get(channel).open = false;
+        of(channel).open = false;
     }
 }

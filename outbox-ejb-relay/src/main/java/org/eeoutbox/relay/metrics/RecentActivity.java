@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,8 +59,10 @@ public final class RecentActivity implements RelayListener {
 
     private void count(OutboxEvent event, boolean withLag) {
         long now = epochMillis.getAsLong();
-        Objects.requireNonNull(rings.get(event.channel()))
-                .add(now / INTERVAL_MILLIS, withLag ? now - event.occurredAt().toEpochMilli() : 0);
+        Ring ring = rings.get(event.channel());
+        if (ring != null) { // A channel that carries only operators' requests has none.
+            ring.add(now / INTERVAL_MILLIS, withLag ? now - event.occurredAt().toEpochMilli() : 0);
+        }
     }
 
     @Override

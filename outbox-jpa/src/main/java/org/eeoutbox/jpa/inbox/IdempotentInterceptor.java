@@ -112,7 +112,9 @@ public class IdempotentInterceptor {
                 String consumer = IdempotentMethod.consumerOf(delivery.method());
                 ReceivedEvent event = identify(delivery, consumer);
                 Inbox.Work<Exception> work = () -> outcome.requireCommittable(call.proceed());
-                if (tenants.exist()) {
+                if (delivery.request().isPresent()) {
+                    tenantsInbox.reprocess(event, delivery, consumer, work);
+                } else if (tenants.exist()) {
                     tenantsInbox.process(event, Optional.of(delivery.metadata()), consumer, work);
                 } else {
                     inbox.process(event, consumer, work);

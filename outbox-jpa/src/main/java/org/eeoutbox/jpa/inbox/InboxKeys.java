@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -57,6 +59,18 @@ final class InboxKeys {
             key = ReceivedEvent.of(ofTenant(key.id(), tenant.get()));
         }
         return position.isPresent() ? table.receive(key, position.get()) : table.receive(key);
+    }
+
+    /**
+     * Records an operator's request to process an event again. The event's own keys are stored too, in case they have expired
+     * or its copy was discarded. Its aggregate's sequence stays as it is, but is locked, so that the call overlaps with no other
+     * of that aggregate.
+     */
+    static Arrival receiveAgain(
+            InboxTable table, ReceivedEvent event, Optional<Position> position, Optional<String> tenant, UUID request) {
+        receive(table, event, Optional.empty(), tenant);
+        position.ifPresent(table::lockIfKnown);
+        return table.receive(ReceivedEvent.of(ReprocessRequest.inboxKey(request)));
     }
 
     /**

@@ -96,6 +96,13 @@ final class InboxTable {
         advance(position, 0);
     }
 
+    /** A new row would make the aggregate's next event look like a gap. */
+    void lockIfKnown(Position position) {
+        if (last(position).isPresent()) {
+            keep(position);
+        }
+    }
+
     /** Raises the aggregate's sequence to at least this one, and returns the latest committed value before. */
     OptionalLong advance(Position position, long sequence) {
         return write(() -> dialect.advance(sql, key(position), sequence));

@@ -9,6 +9,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Inbox;
@@ -77,6 +78,22 @@ public class TransactionalInbox implements Inbox {
     /** The same for an event whose attributes may be known. */
     <E extends Exception> Outcome process(
             ReceivedEvent event, Optional<EventMetadata> metadata, String consumer, Work<E> work) throws E {
+        return process(event, metadata, consumer, Optional.empty(), work);
+    }
+
+    /** The same at an operator's request, whose own key decides instead of the event's key and order. */
+    <E extends Exception> void reprocess(ReceivedEvent event, CurrentDelivery call, String consumer, Work<E> work)
+            throws E {
+        process(event, Optional.of(call.metadata()), consumer, call.request(), work);
+    }
+
+    private <E extends Exception> Outcome process(
+            ReceivedEvent event,
+            Optional<EventMetadata> metadata,
+            String consumer,
+            Optional<UUID> request,
+            Work<E> work)
+            throws E {
         if (consumer.isBlank() || consumer.length() > MAX_CONSUMER) {
             throw new OutboxMessageException("'" + consumer + "' is not a valid consumer name: it must have 1 to "
                     + MAX_CONSUMER + " characters that are not all blank.");
@@ -86,7 +103,7 @@ public class TransactionalInbox implements Inbox {
             if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_ACTIVE) {
                 Recipient current = Recipient.current(stores, consumer);
                 Delivery<E> delivery =
-                        new Delivery<>(event, metadata.map(current::of).orElse(current), consumer, work);
+                        new Delivery<>(event, metadata.map(current::of).orElse(current), consumer, request, work);
                 return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
             throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
@@ -181,7 +198,7 @@ public class TransactionalInbox implements Inbox {
     }
 
     private record Delivery<E extends Exception>(
-            ReceivedEvent event, Recipient recipient, String consumer, Work<E> work) {}
+            ReceivedEvent event, Recipient recipient, String consumer, Optional<UUID> request, Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
     private <E extends Exception> Outcome inOwnTransaction(Delivery<E> delivery) throws E {
@@ -209,7 +226,9 @@ public class TransactionalInbox implements Inbox {
     /** In a transaction of its own, since that of the delivery was rolled back. */
     private void note(Delivery<?> delivery, Throwable reason, BiConsumer<InboxTable, Position> what) {
         try {
-            note(delivery.event(), delivery.recipient(), delivery.consumer(), what);
+            if (delivery.request().isEmpty()) {
+                note(delivery.event(), delivery.recipient(), delivery.consumer(), what);
+            }
         } catch (RuntimeException e) {
             reason.addSuppressed(e);
         }
@@ -298,13 +317,11 @@ public class TransactionalInbox implements Inbox {
         Recipient recipient = delivery.recipient();
         try {
             InboxTable table = table(recipient, delivery.consumer());
-            Arrival arrival = InboxKeys.receive(
-                    table,
-                    event,
-                    recipient
-                            .position(event)
-                            .filter(position -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE),
-                    recipient.tenant());
+            Optional<Position> position =
+                    recipient.position(event).filter(any -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE);
+            Arrival arrival = delivery.request()
+                    .map(request -> InboxKeys.receiveAgain(table, event, position, recipient.tenant(), request))
+                    .orElseGet(() -> InboxKeys.receive(table, event, position, recipient.tenant()));
             return new Receipt(arrival, table.lastKey());
         } catch (PersistenceException e) {
             throw new OutboxStoreException(

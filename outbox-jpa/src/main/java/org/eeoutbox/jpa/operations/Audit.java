@@ -3,11 +3,13 @@ package org.eeoutbox.jpa.operations;
 import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 
@@ -15,6 +17,8 @@ import org.eeoutbox.operations.Intent;
 final class Audit {
 
     private static final int MAX_ACTOR = 255;
+
+    private static final int ORIGIN_ID_VERSION = 6;
 
     private static final String DISCARDED = " discarded it at ";
 
@@ -47,14 +51,26 @@ final class Audit {
 
     void decided(Sql sql, String action, Intent intent, Decision decision) throws SQLException {
         AggregateKey key = decision.aggregate();
-        if (decision.skipped().isEmpty()) {
-            about(sql, action, intent, key, decision.eventId(), decision.detail());
+        if (key == null) {
+            about(sql, action, intent, null, decision.eventId(), decision.detail());
             return;
         }
-        List<Object> values = new ArrayList<>(List.of(
+        String columns = COLUMNS;
+        List<Object> values = new ArrayList<>(Arrays.asList(
                 action, intent.reason(), key.channel(), key.type(), key.id(), decision.eventId(), decision.detail()));
-        values.addAll(decision.skipped().get().values());
-        insert(sql, COLUMNS + ", " + SkippedCopy.COLUMNS, values.toArray());
+        if (decision.skipped().isPresent()) {
+            columns += ", " + SkippedCopy.COLUMNS;
+            values.addAll(decision.skipped().get().values());
+        }
+        // A copy that was discarded can no longer be read, so that decision brings the id along.
+        Optional<String> origin = decision.originId().isPresent() || decision.eventId() == null
+                ? decision.originId()
+                : new ParkedCopies(sql).originId(key, decision.eventId());
+        if (origin.isPresent() && Migrations.has(sql, ORIGIN_ID_VERSION)) {
+            columns += ", origin_id";
+            values.add(origin.get());
+        }
+        insert(sql, columns, values.toArray());
     }
 
     void about(Sql sql, String action, Intent intent, AggregateKey aggregate, UUID eventId, String detail)

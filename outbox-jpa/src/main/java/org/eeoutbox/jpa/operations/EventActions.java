@@ -83,6 +83,7 @@ final class EventActions {
         boolean heldAt = event.sequence().isPresent() && Blocks.isHeldAt(session.sql(), event.aggregate(), id);
         Transitions transitions = session.transitions(row.shardId());
         Optional<SkippedCopy> copy = new ParkedCopies(session.sql()).skipped(event);
+        Optional<String> origin = new ParkedCopies(session.sql()).originId(event.aggregate(), id);
         transitions.discard(id, event.state());
         Unblocked freed = heldAt ? transitions.skip(event.aggregate(), id) : Unblocked.NONE;
         return done(
@@ -93,7 +94,8 @@ final class EventActions {
                                         : "")
                                 + " is deleted and will not be sent"
                                 + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : "."))
-                .skipping(copy);
+                .skipping(copy)
+                .of(origin);
     }
 
     static Decision repair(Session session, UUID id, Repair repair, TenantUse tenants) throws SQLException {

@@ -56,6 +56,8 @@ record EventEraser(Transactions transactions, Audit audit, Intent intent) {
                 .toList()) {
             session.lockAgainstOperators(channel);
         }
+        // A request to reprocess may have been stored before the locks were free.
+        events.addAll(new ParkedCopies(sql).unpublished(id.toString()));
         for (EventInfo event : events) {
             Optional<Row> live = Finder.live(sql, event.id());
             if (live.isPresent()) {

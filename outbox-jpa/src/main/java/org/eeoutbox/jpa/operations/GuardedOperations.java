@@ -76,6 +76,11 @@ public class GuardedOperations implements OutboxOperations {
     }
 
     @Override
+    public Optional<String> stackTrace(UUID id) {
+        return access().asViewer(Subject.NONE, in -> in.operations().stackTrace(id));
+    }
+
+    @Override
     public List<ParkedEvent> parked(String id) {
         return access().asViewer(Subject.NONE, in -> in.operations().parked(id));
     }
@@ -140,6 +145,11 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return access().change(Subject.of(criteria), in -> in.operations().replay(criteria, intent, progress));
+    }
+
+    @Override
+    public Outcome reprocess(UUID id, String consumer, Intent intent) {
+        return access().change(Subject.NONE, in -> in.operations().reprocess(id, consumer, intent));
     }
 
     @Override

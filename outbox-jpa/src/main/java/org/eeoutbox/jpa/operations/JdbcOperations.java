@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.jpa.operations.Place.Row;
+import org.eeoutbox.jpa.store.StackTraces;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
@@ -59,6 +60,12 @@ final class JdbcOperations implements OutboxOperations {
                     : Optional.of(new EventDetails(
                             row.get().info(), Blocks.of(session.sql(), row.get().aggregate())));
         });
+    }
+
+    @Override
+    public Optional<String> stackTrace(UUID id) {
+        return transactions.run(
+                "read the stack trace of event " + id, session -> new StackTraces(session.sql()).of(id));
     }
 
     @Override
@@ -150,6 +157,12 @@ final class JdbcOperations implements OutboxOperations {
     @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return new Replay(transactions, audit, intent).run(criteria, progress);
+    }
+
+    @Override
+    public Outcome reprocess(UUID id, String consumer, Intent intent) {
+        Reprocess.checkName(consumer);
+        return decide("reprocess", "event " + id, intent, session -> new Reprocess(session, id, consumer).decide());
     }
 
     @Override

@@ -13,13 +13,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.StackTraces;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An aggregate's id in the free text of rows that are not its own: the reasons and details of the audit, and the errors of
+ * An aggregate's id in the free text of rows that are not its own: the reasons and details of the audit, and the errors and stack traces of
  * other aggregates' events. A row about another aggregate with the same id is left alone, since it means that one.
  */
 @NullMarked
@@ -85,8 +87,9 @@ final class Mentions {
         return misspelt;
     }
 
-    private Source errorsOf(Place place) {
-        return new Source(place.table() + ".error", place.table(), List.of("error"), OF_OTHERS, List.of(id, plainId));
+    private Source errorsOf(Place place, boolean traces) {
+        List<String> columns = traces ? List.of("error", StackTraces.COLUMN) : List.of("error");
+        return new Source(place.table() + ".error", place.table(), columns, OF_OTHERS, List.of(id, plainId));
     }
 
     /** The number of rows with a mention, without zeros. */
@@ -102,7 +105,9 @@ final class Mentions {
     private Map<String, Long> visit(boolean redact) {
         Map<String, Long> counts = new TreeMap<>();
         Source audit = transactions.run("find mentions of the aggregate", session -> audit(session.sql()));
-        for (Source source : List.of(errorsOf(Place.WAITING), errorsOf(Place.QUARANTINED), audit)) {
+        boolean traces =
+                transactions.run("find mentions of the aggregate", session -> new StackTraces(session.sql()).areKept());
+        for (Source source : List.of(errorsOf(Place.WAITING, traces), errorsOf(Place.QUARANTINED, traces), audit)) {
             List<Row> page = List.of();
             do {
                 UUID after = page.isEmpty() ? null : page.get(page.size() - 1).id();
@@ -162,6 +167,12 @@ final class Mentions {
         boolean misspelt = id.equals(about) || plainId.equals(about);
         if (column.equals("aggregateid")) {
             return misspelt ? ERASED : text;
+        }
+        if (column.equals(StackTraces.COLUMN)) {
+            // Only frames begin with a tab, and the numbers in them are lines of code.
+            return Stream.of(text.split("\n", -1))
+                    .map(line -> line.startsWith("\t") ? line : redaction.apply(line, about))
+                    .collect(Collectors.joining("\n"));
         }
         // The numbers in a detail are counts, sizes and sequences, except where it quotes a reason.
         int from = column.equals("detail") && redaction.isNumeric() && !misspelt ? Audit.startOfQuote(text) : 0;

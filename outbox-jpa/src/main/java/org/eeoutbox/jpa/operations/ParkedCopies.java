@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,10 +19,13 @@ import java.util.regex.Pattern;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.SkippedCopies;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.OutboxInspection;
@@ -61,16 +65,19 @@ record ParkedCopies(Sql sql) {
     }
 
     List<EventInfo> unpublished(String originalId) throws SQLException {
-        return copies(originalId, Finder.LIVE);
+        return copies(originalId, Finder.LIVE, channels());
     }
 
     List<EventInfo> published(String originalId) throws SQLException {
-        return copies(originalId, List.of(Place.PUBLISHED));
+        return published(originalId, channels());
+    }
+
+    List<EventInfo> published(String originalId, List<String> channels) throws SQLException {
+        return copies(originalId, List.of(Place.PUBLISHED), channels);
     }
 
     /** A copy's id depends on the original's source too, so the headers are searched. */
-    private List<EventInfo> copies(String originalId, List<Place> places) throws SQLException {
-        List<String> channels = channels();
+    private List<EventInfo> copies(String originalId, List<Place> places, List<String> channels) throws SQLException {
         if (channels.isEmpty()) {
             return List.of();
         }
@@ -122,7 +129,7 @@ record ParkedCopies(Sql sql) {
     }
 
     /**
-     * What to record of an event that is about to be skipped or discarded. Empty if it is no copy, if the tables are too old, or
+     * What to record of an event that is about to be skipped or discarded. Empty if it is no copy or only a request to reprocess, if the tables are too old, or
      * if the record would not identify the producer's event.
      */
     Optional<SkippedCopy> skipped(EventInfo event) throws SQLException {
@@ -131,12 +138,30 @@ record ParkedCopies(Sql sql) {
         }
         Map<String, String> headers = headers(event.id());
         Optional<ReceivedEvent.Position> origin = new EventOrder(headers).position();
-        boolean identified = headers.containsKey(ORIGINAL_ID)
+        boolean identified = !ReprocessRequest.isMarked(headers)
+                && headers.containsKey(ORIGINAL_ID)
                 && origin.stream()
                         .map(ReceivedEvent.Position::aggregateId)
                         // A producer that knew no tenant has counted under the plain id.
                         .allMatch(id -> id.equals(event.aggregate().id()) || id.equals(event.plainAggregateId()));
         return identified ? Optional.of(new SkippedCopy(event.sequence(), origin)) : Optional.empty();
+    }
+
+    /** What the audit records as the id of the event that a copy was made of. Empty for any other event. */
+    Optional<String> originId(AggregateKey aggregate, UUID copy) throws SQLException {
+        return ParkingChannel.parse(aggregate.channel()).isEmpty()
+                ? Optional.empty()
+                : originId(headers(copy), aggregate);
+    }
+
+    /** Another producer's id may contain the aggregate's, which an erasure would not remove from there. */
+    static Optional<String> originId(Map<String, String> headers, AggregateKey aggregate) {
+        String plain = QualifiedId.parse(aggregate.id()).plain().toLowerCase(Locale.ROOT);
+        return Optional.ofNullable(headers.get(ORIGINAL_ID))
+                .filter(id -> id.length() <= ReceivedEvent.MAX_ID && id.indexOf('\0') < 0)
+                .filter(id -> uuid(id).isPresent()
+                        ? !id.equalsIgnoreCase(plain)
+                        : !id.toLowerCase(Locale.ROOT).contains(plain));
     }
 
     private static boolean isParked(EventInfo event) {

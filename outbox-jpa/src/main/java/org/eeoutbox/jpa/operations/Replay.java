@@ -101,13 +101,13 @@ final class Replay {
             // An id without a channel or a type may select several aggregates.
             List<AggregateKey> aggregates =
                     rows.stream().map(Row::aggregate).distinct().toList();
-            boolean named = criteria.aggregateId().isPresent() && aggregates.size() == 1;
+            boolean named = (criteria.aggregateId().isPresent() || rows.size() == 1) && aggregates.size() == 1;
             audit.about(
                     session.sql(),
                     "replay",
                     intent,
                     named ? aggregates.get(0) : null,
-                    null,
+                    rows.size() == 1 ? ids.get(0) : null,
                     copied + " events published from " + first + " to " + last + " are sent again, from event "
                             + rows.get(0).info().id() + " to "
                             + rows.get(rows.size() - 1).info().id() + ".");

@@ -124,9 +124,19 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
 
     /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature, whose name begins the message. */
     public static void require(Sql sql, int version, String feature) throws SQLException {
-        if (!sql.exists("SELECT 1 FROM outbox_schema WHERE version = ?", version)) {
-            throw new OutboxConfigurationException(feature + " needs schema version " + version + ". " + MIGRATE);
+        if (!has(sql, version)) {
+            throw new OutboxConfigurationException(needs(version, feature));
         }
+    }
+
+    /** Whether a version's script has run. Ask each time, since tables are migrated while nodes run. */
+    public static boolean has(Sql sql, int version) throws SQLException {
+        return sql.exists("SELECT 1 FROM outbox_schema WHERE version = ?", version);
+    }
+
+    /** Says that a feature needs a version, and how to install it. */
+    public static String needs(int version, String feature) {
+        return feature + " needs schema version " + version + ". " + MIGRATE;
     }
 
     /**

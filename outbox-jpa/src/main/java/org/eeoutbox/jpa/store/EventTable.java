@@ -21,7 +21,7 @@ import org.eeoutbox.spi.ShardId;
 /** The rows of the event tables, which all have the same columns in common: how they are read. */
 public final class EventTable {
 
-    /** The newest format of rows that this release understands. */
+    /** The newest format of rows that this release understands, apart from that of a request to reprocess. */
     static final int FORMAT = 1;
 
     /**
@@ -33,6 +33,7 @@ public final class EventTable {
      * @param block what stands before it in its aggregate; {@code null} if nothing does
      * @param ahead whether it was claimed ahead of its turn, far from the head of its shard
      * @param after the event that precedes it in its aggregate and its claim; {@code null} if none does
+     * @param stackTrace of the failure that is being settled; {@code null} if it has none
      */
     record Row(
             OutboxEvent event,
@@ -43,7 +44,8 @@ public final class EventTable {
             Instant availableAt,
             Block block,
             boolean ahead,
-            UUID after)
+            UUID after,
+            String stackTrace)
             implements Claimed {
 
         /** It has to wait for another event of its aggregate. */
@@ -86,7 +88,7 @@ public final class EventTable {
 
         /** The same event after a move; without a reason, to outbox_event. */
         Row withReason(String other) {
-            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after);
+            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace);
         }
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
@@ -101,15 +103,21 @@ public final class EventTable {
                             event.occurredAt(),
                             event.shard(),
                             event.position());
-            return new Row(named, aggregate, attempts, fault, reason, availableAt, first, ahead, after);
+            return new Row(named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace);
         }
 
         Row asAhead() {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true, after);
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace);
         }
 
         Row following(UUID predecessor) {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, predecessor);
+            return new Row(
+                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, predecessor, stackTrace);
+        }
+
+        @Override
+        public Row withStackTrace(String trace) {
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, trace);
         }
 
         @Override

@@ -2,6 +2,10 @@ package org.eeoutbox.jpa.store;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
@@ -22,6 +26,16 @@ public final class History {
     }
 
     private History() {}
+
+    /** Finds one row. Empty if it is gone, or if this release cannot read it. */
+    public static Optional<OutboxEvent> find(Sql sql, UUID id, Instant publishedAt) throws SQLException {
+        Sql.Mapper<EventTable.Row> mapper =
+                row -> new RowReader(sql.syntax(), new ShardId(row.getString("channel"), row.getInt("shard"))).map(row);
+        String query = "SELECT " + COLUMNS + " FROM outbox_published WHERE id = ? AND published_at = ?";
+        return sql.first(mapper, query, id, publishedAt)
+                .filter(row -> row.fault().isEmpty())
+                .map(EventTable.Row::event);
+    }
 
     /**
      * Reads the row that a result stands at.

@@ -59,6 +59,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final ScheduledEvents scheduled;
     private final OpenChannels opened;
     private final StrandedCopies stranded;
+    private final ConsumerTable consumers;
 
     /**
      * A store that has not touched the database yet.
@@ -84,6 +85,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.scheduled = new ScheduledEvents();
         this.opened = new OpenChannels(System::nanoTime);
         this.stranded = new StrandedCopies(System::nanoTime);
+        this.consumers = new ConsumerTable(System::nanoTime);
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
@@ -97,6 +99,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.scheduled = shared.scheduled;
         this.opened = shared.opened;
         this.stranded = shared.stranded;
+        this.consumers = shared.consumers;
     }
 
     @Override
@@ -107,6 +110,11 @@ public final class JdbcOutboxStore implements OutboxStore {
     @Override
     public void rest() {
         connections.rest();
+    }
+
+    @Override
+    public void offer(Collection<ServedConsumer> served) {
+        consumers.offer(served);
     }
 
     @Override
@@ -124,7 +132,9 @@ public final class JdbcOutboxStore implements OutboxStore {
         });
         opened.registered(channels);
         inspect(backlog -> {
-            stranded.watch(backlog.others(opened.all()));
+            Set<String> served = new TreeSet<>(opened.all());
+            served.addAll(consumers.channels());
+            stranded.watch(backlog.others(served));
             stranded.check(backlog);
             warnOfDeserted(backlog.deserted(channels));
         });
@@ -188,6 +198,12 @@ public final class JdbcOutboxStore implements OutboxStore {
         if (stranded.isCheckDue()) {
             inspect(stranded::check);
         }
+        Set<ShardId> pending = poll(channels);
+        consumers.renewIfDue(connections.pool(), schema);
+        return pending;
+    }
+
+    private Set<ShardId> poll(Set<String> channels) {
         SqlContext context = schema.context();
         try (Connection connection = connections.pool().getConnection()) {
             Sql sql = context.on(connection);

@@ -113,7 +113,13 @@ final class LateAnswers {
                 .filter(this::hasLeft)
                 .toList();
         List<Failed> failed = outcome.failed().stream()
-                .map(f -> new Failed(relocated(f.claimed()), f.counts(), f.kind(), f.error(), f.retryAfter(), f.hold()))
+                .map(f -> new Failed(
+                        relocated(f.claimed()).withStackTrace(((Row) f.claimed()).stackTrace()),
+                        f.counts(),
+                        f.kind(),
+                        f.error(),
+                        f.retryAfter(),
+                        f.hold()))
                 .filter(this::isLastTry)
                 .toList();
         return inOrder(new Outcome(published, failed));

@@ -10,6 +10,8 @@ import java.util.OptionalLong;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -55,7 +57,7 @@ final class RowReader implements Sql.Mapper<Row> {
         RowFault fault = null;
         OutboxMessage message;
         int format = row.getInt(at.format);
-        if (format > EventTable.FORMAT) {
+        if (format > EventTable.FORMAT && !isRequest(format)) {
             message = placeholder(aggregate, sequence.isPresent());
             fault = new RowFault(true, "The row has format " + format + "; this release knows " + EventTable.FORMAT);
         } else {
@@ -88,7 +90,13 @@ final class RowReader implements Sql.Mapper<Row> {
                 availableAt,
                 null,
                 false,
+                null,
                 null);
+    }
+
+    private boolean isRequest(int format) {
+        return format == ReprocessRequest.FORMAT
+                && ParkingChannel.parse(shard.channel()).isPresent();
     }
 
     static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {

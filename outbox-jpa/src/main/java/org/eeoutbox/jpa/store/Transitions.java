@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -27,6 +28,7 @@ import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the events of one shard between the states pending, waiting, quarantined and published, for relays and operators
@@ -42,8 +44,13 @@ public final class Transitions {
     private static final String WAITING = "outbox_waiting";
     private static final String QUARANTINE = "outbox_quarantine";
     private static final String ALL = EventColumns.ALL;
-    private static final String INTO_WAITING =
-            "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error) SELECT ";
+    private static final String INTO_WAITING = intoWaiting("");
+    private static final String TRACE = ", " + StackTraces.COLUMN;
+
+    /** A request that is done needs no protection from earlier releases, whose archives could not read its format. */
+    private static final String OF_FINISHED_COPY =
+            EventColumns.select(column -> column.equals("format") ? Integer.toString(EventTable.FORMAT) : column);
+
     private static final int MAX_ERROR = 2_000;
     private static final int MAX_KIND = 100;
 
@@ -67,6 +74,7 @@ public final class Transitions {
     private final ShardId shard;
     private final BlockedTable blocked;
     private final ParkedEvents queues;
+    private final StackTraces traces;
 
     /** They resume at the end of a settlement, when their acked and failed events have left the queue. */
     private final Set<BlockedAggregates.Key> unblocked = new LinkedHashSet<>();
@@ -77,6 +85,13 @@ public final class Transitions {
         this.shard = shard;
         this.blocked = new BlockedTable(sql, shard);
         this.queues = new ParkedEvents(sql, dialect, shard);
+        this.traces = new StackTraces(sql);
+    }
+
+    /** {@code trace} is {@link #TRACE} or empty. */
+    private static String intoWaiting(String trace) {
+        return "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error" + trace
+                + ") SELECT ";
     }
 
     /** Waits for the shard's lock; {@code false} if there is no such shard. */
@@ -147,7 +162,8 @@ public final class Transitions {
                 pending.add(row);
             }
         }
-        return found + remove(WAITING, ALL, waiting, history) + remove(PENDING, ALL, pending, history);
+        String columns = ParkingChannel.parse(shard.channel()).isPresent() ? OF_FINISHED_COPY : ALL;
+        return found + remove(WAITING, columns, waiting, history) + remove(PENDING, ALL, pending, history);
     }
 
     private int remove(String table, String columns, List<Row> events, boolean history) throws SQLException {
@@ -177,38 +193,54 @@ public final class Transitions {
 
     private boolean moveFailed(Failed failed, Row row) throws SQLException {
         UUID id = row.event().id();
-        int attempts = row.attempts() + (failed.counts() ? 1 : 0);
-        String kind = Texts.storable(failed.kind(), MAX_KIND);
-        String error = Texts.storable(failed.error(), MAX_ERROR);
+        boolean running = failed.kind().equals(Failed.RUNNING);
+        List<@Nullable Object> failure = new ArrayList<>(List.of(
+                row.attempts() + (failed.counts() ? 1 : 0),
+                Texts.storable(failed.kind(), MAX_KIND),
+                Texts.storable(failed.error(), MAX_ERROR)));
+        // A reservation is part of a call that may succeed, and must not cost it another statement.
+        String trace = running ? "" : trace();
+        if (!trace.isEmpty()) {
+            failure.add(StackTraces.storable(row.stackTrace()));
+        }
+        String values = ", " + Sql.repeat("?", failure.size());
         if (failed.retryAfter().isEmpty()) {
-            return quarantine(table(row), id, columns(row) + ", ?, ?, ?", attempts, kind, error);
+            return quarantine(table(row), id, columns(row) + values, trace, failure.toArray());
         }
         long delay = failed.retryAfter().get().toMillis();
-        String reason = row.isReplay()
-                ? Waiting.REPLAY
-                : failed.kind().equals(Failed.RUNNING) ? Waiting.RUNNING : Waiting.RETRY;
+        String reason = row.isReplay() ? Waiting.REPLAY : running ? Waiting.RUNNING : Waiting.RETRY;
+        failure.addAll(0, List.of(reason, delay));
         if (row.isWaiting()) {
             String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
-                    + ", attempts = ?, error_kind = ?, error = ? WHERE id = ?";
-            boolean found = sql.update(update, reason, delay, attempts, kind, error, id) > 0;
-            if (found && failed.kind().equals(Failed.RUNNING)) {
+                    + ", attempts = ?, error_kind = ?, error = ?" + (trace.isEmpty() ? "" : trace + " = ?")
+                    + " WHERE id = ?";
+            failure.add(id);
+            boolean found = sql.update(update, failure.toArray()) > 0;
+            if (found && running) {
                 ReplayQueue.postponeSuccessors(sql, row, delay);
             }
             return found;
         }
-        String insert = INTO_WAITING + columns(row) + ", ?, " + dialect.later() + ", ?, ?, ?";
-        return move(PENDING, id, insert, "", reason, delay, attempts, kind, error);
+        String insert = intoWaiting(trace) + columns(row) + ", ?, " + dialect.later() + values;
+        return move(PENDING, id, insert, "", failure.toArray());
+    }
+
+    /** What to append to a list of columns that ends with the error. */
+    private String trace() throws SQLException {
+        return traces.areKept() ? TRACE : "";
     }
 
     /** A replayed copy of the event may be in quarantine already. */
-    private boolean quarantine(String from, UUID id, String values, Object... parameters) throws SQLException {
-        String insert = "INSERT INTO outbox_quarantine (" + ALL
-                + ", attempts, error_kind, error, quarantined_at) SELECT " + values + ", CURRENT_TIMESTAMP";
+    private boolean quarantine(String from, UUID id, String values, String trace, @Nullable Object... parameters)
+            throws SQLException {
+        String insert = "INSERT INTO outbox_quarantine (" + ALL + ", attempts, error_kind, error" + trace
+                + ", quarantined_at) SELECT " + values + ", CURRENT_TIMESTAMP";
         return move(from, id, insert, notIn(QUARANTINE), parameters);
     }
 
     /** Copies one event, if it meets a condition, and deletes the original. Returns whether it was there. */
-    private boolean move(String from, UUID id, String insert, String and, Object... values) throws SQLException {
+    private boolean move(String from, UUID id, String insert, String and, @Nullable Object... values)
+            throws SQLException {
         if (!from.equals(PENDING)) {
             // An erasure redacts errors without the shard's lock, and a stale copy would undo that.
             sql.exists(dialect.selectForUpdate(from + " WHERE id = ?"), id);
@@ -244,7 +276,8 @@ public final class Transitions {
 
     /** Makes a quarantined event due now, for one of the reasons in {@link Waiting}. */
     public void requeue(UUID id, String reason) throws SQLException {
-        move(QUARANTINE, id, INTO_WAITING + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error", "", reason);
+        String insert = intoWaiting(trace()) + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error" + trace();
+        move(QUARANTINE, id, insert, "", reason);
     }
 
     /** Makes a waiting event due, also for transactions that began earlier; {@code false} if it was due already. */
@@ -268,7 +301,9 @@ public final class Transitions {
         String running = "'" + Failed.RUNNING + "'";
         String failure = ", attempts, COALESCE(NULLIF(error_kind, " + running + "), 'skipped'), CASE WHEN error_kind = "
                 + running + " THEN 'An operator skipped it during a call.' ELSE COALESCE(error, ?) END";
-        quarantine(WAITING, id, ALL + failure, "An operator skipped it before it was tried.");
+        String trace =
+                traces.areKept() ? ", CASE WHEN error_kind <> " + running + " THEN " + StackTraces.COLUMN + " END" : "";
+        quarantine(WAITING, id, ALL + failure + trace, trace(), "An operator skipped it before it was tried.");
         BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);
         // A queue that has just grown has stale statistics, and must still be read by its index.

@@ -64,3 +64,17 @@ GRANT DELETE ON outbox_published TO outbox_eraser;
 GRANT SELECT, DELETE ON outbox_aggregate TO outbox_eraser;
 GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_eraser;
 GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;
+
+-- For reprocess. The first request for a consumer registers its channel.
+GRANT INSERT (channel, shards) ON outbox_channel TO outbox_operator;
+GRANT INSERT (channel, shard) ON outbox_shard TO outbox_operator;
+
+-- The table of consumers exists from schema version 6.
+SET @has_consumers = (SELECT COUNT(*) FROM outbox_schema WHERE version = 6);
+SET @next_grant = IF(@has_consumers, 'GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_consumers, 'GRANT SELECT ON outbox_consumer TO outbox_operator', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+DEALLOCATE PREPARE next_grant;

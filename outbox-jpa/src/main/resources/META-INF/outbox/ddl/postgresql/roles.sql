@@ -60,3 +60,13 @@ GRANT DELETE ON outbox_published TO outbox_eraser;
 GRANT SELECT, DELETE ON outbox_aggregate TO outbox_eraser;
 GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_eraser;
 GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;
+
+-- For reprocess. The first request for a consumer registers its channel.
+GRANT INSERT (channel, shards) ON outbox_channel TO outbox_operator;
+GRANT INSERT (channel, shard) ON outbox_shard TO outbox_operator;
+DO $$ BEGIN
+  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 6) THEN
+    GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay;
+    GRANT SELECT ON outbox_consumer TO outbox_operator;
+  END IF;
+END $$;

@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
 
-class H2StepsTest extends ErasureContract {
+class H2StepsTest extends StackTraceContract {
 
     @AutoClose("dispose")
     private static final JdbcConnectionPool POOL = JdbcConnectionPool.create("jdbc:h2:mem:steps", "sa", "");

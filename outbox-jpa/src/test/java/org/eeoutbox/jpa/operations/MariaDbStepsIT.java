@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
 
-class MariaDbStepsIT extends ErasureContract {
+class MariaDbStepsIT extends StackTraceContract {
 
     @AutoClose
     private static final MariaDbServer SERVER = MariaDbServer.start();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class PostgreSqlStepsIT extends ErasureContract {
+class PostgreSqlStepsIT extends StackTraceContract {
 
     @AutoClose
     private static PostgreSqlServer postgres;

@@ -11,9 +11,11 @@ public final class ReleasedStore extends URLClassLoader {
     private static final String STORE = "org.eeoutbox.jpa.store.";
 
     public ReleasedStore(String commit) {
-        super(
-                new URL[] {ReleasedStore.class.getResource("/released/" + commit + "/store.jar")},
-                ReleasedStore.class.getClassLoader());
+        this(ReleasedStore.class.getResource("/released/" + commit + "/store.jar"));
+    }
+
+    ReleasedStore(URL jar) {
+        super(new URL[] {jar}, ReleasedStore.class.getClassLoader());
     }
 
     public OutboxStore on(DataSource source, int shards) throws ReflectiveOperationException {

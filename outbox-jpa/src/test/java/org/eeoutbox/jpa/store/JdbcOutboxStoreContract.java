@@ -429,6 +429,11 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
             stranded.check(backlog());
             assertThat(log.lines("OUTBOX-354")).singleElement().asString().contains("overdue", "consumer 'billing'");
 
+            OutboxStore withoutParking = store(8);
+            withoutParking.offer(List.of(new OutboxStore.ServedConsumer("orders", "billing", true)));
+            withoutParking.open(Set.of("orders"));
+            assertThat(log.lines("OUTBOX-354")).hasSize(1);
+
             store(8).open(Set.of("orders", "orders@invoicing"));
             assertThat(log.lines("OUTBOX-354")).hasSize(2);
             assertThat(log.lines("OUTBOX-104")).isEmpty();

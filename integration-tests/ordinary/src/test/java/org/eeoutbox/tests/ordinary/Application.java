@@ -119,11 +119,15 @@ final class Application {
 
     /** Waits until each event is published or quarantined. All channels share a deadline, from the last event on. */
     void awaitDrained(Channel channel) {
+        awaitDrained(channel.id());
+    }
+
+    void awaitDrained(String channel) {
         String query =
                 "SELECT id FROM outbox_event WHERE channel = '%1$s' UNION ALL SELECT id FROM outbox_waiting WHERE channel = '%1$s'"
-                        .formatted(channel.id());
+                        .formatted(channel);
         if (!database.rows(query).isEmpty()) {
-            await(channel.id() + " of " + name + " drains")
+            await(channel + " of " + name + " drains")
                     .atMost(Duration.ofSeconds(Math.max(
                             1, Duration.between(Instant.now(), deadline).toSeconds())))
                     .pollInterval(Duration.ofMillis(200))

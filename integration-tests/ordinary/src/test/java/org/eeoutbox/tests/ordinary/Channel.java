@@ -40,6 +40,7 @@ enum Channel {
     ORDERS(100, Delivery.EITHER),
     FORWARDED(6, Delivery.EITHER),
     CALLS_SINGLETON(100, Delivery.EITHER),
+    REPROCESSED(3, Delivery.EITHER),
     DUPLICATES(10, Delivery.EITHER),
     CONFLICTS(1, Delivery.EITHER);
 

@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.ordinary;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,9 +12,14 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MySql;
+import org.eeoutbox.operations.OutboxOperations;
 
 /** The database of one application. */
 final class Database {
@@ -91,6 +97,15 @@ final class Database {
         } catch (SQLException e) {
             throw new IllegalStateException(query, e);
         }
+    }
+
+    /** As outboxctl has them. */
+    OutboxOperations operations() {
+        DataSource source = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) -> connect());
+        return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, TableNames.DEFAULT)).as("olga");
     }
 
     private Connection connect() throws SQLException {

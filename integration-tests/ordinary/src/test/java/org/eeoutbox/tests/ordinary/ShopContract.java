@@ -3,10 +3,17 @@ package org.eeoutbox.tests.ordinary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -263,6 +270,37 @@ abstract class ShopContract extends Platform {
     void serializationFailureWithoutTheInbox() {
         assertRows(Channel.CONFLICTS, "SELECT attempts FROM outbox_quarantine WHERE channel = 'conflicts'", "1");
         assertMails(Channel.CONFLICTS, "1");
+    }
+
+    @Test
+    void aFailureKeepsTheConsumersFrame() {
+        singly.awaitDrained(Channel.CONFLICTS);
+        assertThat(singly.database.rows("SELECT stack_trace FROM outbox_quarantine WHERE channel = 'conflicts'"))
+                .singleElement()
+                .asString()
+                .containsPattern("\tat org.eeoutbox.tests.ordinary.shop.Statements.\\w+\\(Statements.java:\\d+\\)");
+    }
+
+    @Test
+    void reprocessRepeatsOneEffect() {
+        for (Application each : both()) {
+            each.fire(Channel.REPROCESSED);
+            each.awaitDrained(Channel.REPROCESSED);
+            OutboxOperations operations = each.database.operations();
+            EventCriteria published = EventCriteria.in(EventState.PUBLISHED).channel("reprocessed");
+            UUID second = operations.find(published, 10, Optional.empty()).events().stream()
+                    .filter(event -> event.sequence().orElseThrow() == 2)
+                    .findFirst()
+                    .orElseThrow()
+                    .id();
+
+            Outcome outcome = operations.reprocess(second, "reprocessed", Intent.because("OPS-19"));
+
+            assertThat(outcome.done()).as(outcome.explanation()).isTrue();
+            each.awaitDrained("reprocessed@reprocessed");
+            assertThat(each.database.rows("SELECT event FROM note WHERE consumer = 'reprocessed' ORDER BY 1"))
+                    .containsExactly("1", "2", "2", "3");
+        }
     }
 
     @Test

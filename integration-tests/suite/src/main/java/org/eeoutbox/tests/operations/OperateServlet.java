@@ -97,6 +97,8 @@ public class OperateServlet extends HttpServlet {
                 () -> operations.republish(quarantined, WHY, soFar -> {}),
                 () -> operations.discard(quarantined, WHY, soFar -> {}),
                 () -> operations.replay(EventCriteria.in(EventState.PUBLISHED), WHY, soFar -> {}),
+                () -> operations.stackTrace(ID),
+                () -> operations.reprocess(ID, "billing", WHY),
                 () -> operations.pause("orders", WHY),
                 () -> operations.resume("orders", WHY));
         return refusals(all);

@@ -48,7 +48,7 @@ class OperationsIT {
     @Test
     void everyOperationIsRefusedWithoutTheRole() throws IOException, InterruptedException {
         for (String caller : new String[] {NOBODY, Users.OTHER}) {
-            assertThat(ask(caller, "everything")).isEqualTo("13 of 13 refused by [OutboxRoleRequiredException]");
+            assertThat(ask(caller, "everything")).isEqualTo("15 of 15 refused by [OutboxRoleRequiredException]");
             assertThat(ask(caller, "pause"))
                     .isEqualTo("OutboxRoleRequiredException: Operations on the outbox need the role 'outbox-operator'."
                             + " Grant it to the caller.");
@@ -61,14 +61,14 @@ class OperationsIT {
         assertThat(ask(Users.OPERATOR, "audit")).isEqualTo("olga pause 1");
         assertThat(ask(Users.OPERATOR, "everything"))
                 .as("a replay needs a time")
-                .isEqualTo("1 of 13 refused by [OutboxOperationException]");
+                .isEqualTo("1 of 15 refused by [OutboxOperationException]");
         assertThat(ask(Users.OPERATOR, "audit")).isEqualTo("olga resume 0");
     }
 
     @Test
     void aViewerReadsEverythingButPayloads() throws IOException, InterruptedException {
         assertThat(ask(Users.VIEWER, "read")).isEqualTo("0 of 7 refused by []");
-        assertThat(ask(Users.VIEWER, "everything")).isEqualTo("11 of 13 refused by [OutboxRoleRequiredException]");
+        assertThat(ask(Users.VIEWER, "everything")).isEqualTo("12 of 15 refused by [OutboxRoleRequiredException]");
         assertThat(ask(Users.VIEWER, "reveal")).startsWith("OutboxRoleRequiredException");
         assertThat(ask(Users.OPERATOR, "read")).isEqualTo("0 of 7 refused by []");
         assertThat(ask(Users.OPERATOR, "reveal")).isEqualTo("Optional.empty");

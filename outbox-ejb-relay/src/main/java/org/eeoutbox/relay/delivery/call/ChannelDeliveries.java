@@ -13,6 +13,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RelayedEvent;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -70,18 +71,25 @@ public final class ChannelDeliveries {
     }
 
     /**
-     * A parked copy.
+     * A parked copy, or an operator's request to reprocess an event.
      *
+     * @param source the CloudEvents source of the application
      * @param honoured selects the recorded failures that take the place of the copy's first call
      */
-    public Delivery parked(LocalRow copy, String consumer, Predicate<Failure> honoured) {
+    public Delivery parked(LocalRow copy, String consumer, String source, Predicate<Failure> honoured) {
         Optional<Failure> recorded = RecordedFailure.of(copy.event().message(), consumer)
                 .filter(failure -> copy.isUntried() && honoured.test(failure));
-        return new CopyDelivery(this, copy, consumer, recorded);
+        return new CopyDelivery(this, copy, consumer, source, recorded);
     }
 
     /** Why a parked event has to stay for another version of its consumer, if it has to. */
     public Optional<String> whyUnknown(String consumer, OutboxEvent parked) {
+        if (isRequest(parked)) {
+            return methodFor(consumer, parked).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("It is to be reprocessed, and the consumer of the deployment that found it does not"
+                            + " take its type.");
+        }
         return Optional.ofNullable(parked.message().headers().get(ParkedCopy.METHOD))
                 .filter(method -> dispatcher.settings(channel).unknownTypes() != UnknownTypes.SKIP)
                 .filter(method -> methodFor(consumer, parked).isEmpty())
@@ -91,7 +99,9 @@ public final class ChannelDeliveries {
 
     private Optional<String> methodFor(String consumer, OutboxEvent parked) {
         try {
-            Envelope event = new Envelope(ParkedCopy.metadata(parked.message().headers()), null);
+            Envelope event = isRequest(parked)
+                    ? requested(parked, /* source= */ "")
+                    : new Envelope(ParkedCopy.metadata(parked.message().headers()), null);
             return dispatcher.methodFor(channel, consumer, identify(event).metadata());
         } catch (RuntimeException unreadable) {
             return Optional.of(consumer); // Its delivery fails with the cause.
@@ -125,7 +135,23 @@ public final class ChannelDeliveries {
 
     Turns turns(Source source, @Nullable LocalRow row) {
         int used = row == null ? 0 : row.attempts();
-        return new Turns(caller, new Attempts(source, onFailure, dispatcher.retries(channel), used), row);
+        // On any other channel, the mark would be a producer's header.
+        Optional<UUID> request = Optional.ofNullable(source == Source.PARKED_COPY ? row : null)
+                .map(LocalRow::event)
+                .filter(ChannelDeliveries::isRequest)
+                .map(OutboxEvent::id);
+        return new Turns(caller, new Attempts(source, onFailure, dispatcher.retries(channel), used), row, request);
+    }
+
+    static boolean isRequest(OutboxEvent copy) {
+        return ReprocessRequest.isMarked(copy.message().headers());
+    }
+
+    /** The event that a request to reprocess repeats, as it was received. */
+    Envelope requested(OutboxEvent request, String source) {
+        return ReprocessRequest.event(request, channel)
+                .map(event -> Envelope.of(event, source))
+                .orElseGet(() -> ParkedCopy.restore(request.message(), /* followsSkip= */ false));
     }
 
     void reportFailure() {

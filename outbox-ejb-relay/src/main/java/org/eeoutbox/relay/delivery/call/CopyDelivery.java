@@ -7,6 +7,7 @@ import java.util.Set;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
@@ -22,7 +23,7 @@ import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery of a parked copy to the one consumer that it was parked for. */
+/** The delivery of a parked copy, or of an operator's request to reprocess an event, to the one consumer that it is for. */
 final class CopyDelivery implements Delivery, Affinity {
 
     private static final Duration BEHIND_OWN_QUEUE = Duration.ofSeconds(2);
@@ -32,19 +33,23 @@ final class CopyDelivery implements Delivery, Affinity {
     private final Turns turns;
     private final LocalRow copy;
     private final String consumer;
+    private final String source;
     private final Optional<Failure> recorded;
     private volatile @Nullable String tenant;
     private volatile boolean delivered;
 
     /** A recorded failure takes the place of the copy's first call. */
-    CopyDelivery(ChannelDeliveries channel, LocalRow copy, String consumer, Optional<Failure> recorded) {
+    CopyDelivery(ChannelDeliveries channel, LocalRow copy, String consumer, String source, Optional<Failure> recorded) {
         this.channel = channel;
         this.routes = channel.routes();
         this.turns = channel.turns(Source.PARKED_COPY, copy);
         this.copy = copy;
         this.consumer = consumer;
+        this.source = source;
         this.recorded = recorded;
-        this.tenant = ParkedCopy.tenant(copy.event().message()).orElse(null);
+        this.tenant = ParkedCopy.tenant(copy.event().message())
+                .or(() -> TenantNames.of(copy.event().message()))
+                .orElse(null);
     }
 
     @Override
@@ -69,8 +74,11 @@ final class CopyDelivery implements Delivery, Affinity {
         OutboxMessage message = copy.event().message();
         Tables store = copy.store();
         boolean local = channel.isLocal();
+        boolean request = ChannelDeliveries.isRequest(copy.event());
         Envelope event = channel.identify(
-                ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer)));
+                request
+                        ? channel.requested(copy.event(), source)
+                        : ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer)));
         boolean storeWasUnknown = store() == null;
         Route route =
                 routes.admit(routes.identify(local ? ChannelDeliveries.relayed(event) : event), local ? store : null);
@@ -89,7 +97,7 @@ final class CopyDelivery implements Delivery, Affinity {
             return turns.after(consumer, new Failure(Verdict.Kind.WAIT, consumer, reason, BEHIND_OWN_QUEUE));
         }
         Action action = turns.call(consumer, route, watch);
-        return action.is(Action.Type.ACK) && !channel.handOver(copy, consumer, event.metadata())
+        return action.is(Action.Type.ACK) && !request && !channel.handOver(copy, consumer, event.metadata())
                 ? turns.after(consumer, Verdict.ABANDONED)
                 : action;
     }

@@ -1,6 +1,8 @@
 package org.eeoutbox.relay.delivery.call;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
@@ -19,14 +21,16 @@ final class Turns {
     private final Caller caller;
     private final Attempts attempts;
     private final @Nullable LocalRow row;
+    private final Optional<UUID> request;
     private final Map<String, TimedOut> timedOut = new ConcurrentHashMap<>();
     private volatile boolean outage;
 
-    /** The row is null for a broker's message. */
-    Turns(Caller caller, Attempts attempts, @Nullable LocalRow row) {
+    /** The row is null for a broker's message. It may be an operator's request to reprocess an event. */
+    Turns(Caller caller, Attempts attempts, @Nullable LocalRow row, Optional<UUID> request) {
         this.caller = caller;
         this.attempts = attempts;
         this.row = row;
+        this.request = request;
     }
 
     /** Calls a consumer, and again for as long as the rules ask for that at once. */
@@ -38,7 +42,7 @@ final class Turns {
         Watch guarded = row == null ? watch : watch.onlyWhile(row::isUnchanged);
         Action action;
         do {
-            action = after(consumer, caller.call(consumer, route, attempts.next(consumer), guarded));
+            action = after(consumer, caller.call(consumer, route, next(consumer), guarded));
         } while (action.is(Action.Type.REPEAT));
         return action;
     }
@@ -66,7 +70,7 @@ final class Turns {
     }
 
     Attempt next(String consumer) {
-        return attempts.next(consumer);
+        return attempts.next(consumer, request);
     }
 
     void timedOut(Call call, Throwable cause) {

@@ -6,12 +6,14 @@ import java.util.concurrent.CompletionStage;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
 /**
  * Adds the destinations of local and parked channels to the publisher of the brokers. Those destinations take each claim's events
  * themselves, so only the brokers' events are published here. Thread-safe.
  */
-public record LocalPublisher(Publisher brokers, Map<String, LocalDestination> local) implements Publisher {
+public record LocalPublisher(Publisher brokers, Map<String, LocalDestination> local, List<ServedConsumer> consumers)
+        implements Publisher {
 
     @Override
     public CompletionStage<Void> publish(OutboxEvent event) {

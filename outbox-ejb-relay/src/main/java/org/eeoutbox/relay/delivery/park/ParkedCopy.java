@@ -17,7 +17,9 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.delivery.route.Aggregates;
@@ -40,7 +42,7 @@ public final class ParkedCopy {
     private static final String ESCAPED_ATTRIBUTE = OWN + "attribute.";
 
     /** The consumer's method that takes the event. */
-    public static final String METHOD = OWN + "method";
+    public static final String METHOD = ParkingChannel.METHOD;
 
     /** Another consumer that takes the event. The copy only keeps its aggregate's order. */
     public static final String TAKEN_BY = OWN + "taken-by";
@@ -49,7 +51,7 @@ public final class ParkedCopy {
     public static final String UNKNOWN_TO = OWN + "unknown-to";
 
     /** A {@link RecordedFailure}. Consumers do not see it. */
-    static final String FAILURE = OWN + "failure";
+    static final String FAILURE = ParkingChannel.FAILURE;
 
     private static final String CONTENT_TYPE = "content-type";
     private static final String DATA_CONTENT_TYPE = "datacontenttype";
@@ -165,6 +167,7 @@ public final class ParkedCopy {
     public static Envelope restore(OutboxMessage copy, boolean followsSkip) {
         Map<String, String> stored = new HashMap<>(copy.headers());
         stored.remove(FAILURE);
+        stored.remove(ReprocessRequest.HEADER);
         if (followsSkip) {
             stored.remove(ATTRIBUTE + "previoussequence");
         }

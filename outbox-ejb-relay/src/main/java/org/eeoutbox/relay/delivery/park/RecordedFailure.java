@@ -13,10 +13,12 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
 import org.eeoutbox.relay.engine.FailureText;
+import org.eeoutbox.relay.engine.StackTrace;
 
 /**
  * Carries a permanent failure or a requested wait from an event to its parked copy. This is a stored format: the header
- * {@link ParkedCopy#FAILURE} has {@code permanent} or the milliseconds to wait, a blank, and the error.
+ * {@link ParkedCopy#FAILURE} has {@code permanent} or the milliseconds to wait, a blank, and the error. After a
+ * permanent one, further lines have its stack trace without messages.
  *
  * <p>The copy cannot simply be stored as quarantined or waiting. That takes its shard's lock, which the relay holds during
  * calls that need the very threads that would wait for it. So the copy is stored as pending, and its first delivery reports the
@@ -25,6 +27,7 @@ import org.eeoutbox.relay.engine.FailureText;
 public final class RecordedFailure {
 
     private static final int MAX_ERROR = 500;
+    private static final int MAX_TRACE = 4_000;
     private static final String PERMANENT = "permanent";
     private static final Pattern HEADER = Pattern.compile("(?s)(" + PERMANENT + "|[0-9]{1,9}) (.*)");
 
@@ -46,10 +49,21 @@ public final class RecordedFailure {
                         : Long.toString(failure.delay().toMillis()))
                 + ' '
                 + Log.oneLine(error.substring(0, Math.min(error.length(), MAX_ERROR)));
+        if (failure.kind() == Kind.PERMANENT && hasRoomForTrace(copy)) {
+            header += '\n' + StackTrace.withoutMessages(failure.cause(), MAX_TRACE);
+        }
         // The cut may have split a surrogate pair.
         return copy.toBuilder()
                 .header(ParkedCopy.FAILURE, new String(header.getBytes(UTF_8), UTF_8))
                 .build();
+    }
+
+    /** An event must not become unstorable for the sake of its trace. */
+    private static boolean hasRoomForTrace(OutboxMessage copy) {
+        int used = copy.headers().entrySet().stream()
+                .mapToInt(header -> header.getKey().length() + header.getValue().length())
+                .sum();
+        return used + 2 * MAX_TRACE < OutboxMessage.MAX_HEADERS;
     }
 
     public static Optional<Failure> of(OutboxMessage copy, String consumer) {
@@ -58,9 +72,12 @@ public final class RecordedFailure {
             return Optional.empty();
         }
         String where = copy.headers().getOrDefault(ParkedCopy.METHOD, consumer);
-        String error = header.group(2);
+        String[] lines = header.group(2).split("\n", 2);
+        String error = lines[0];
         if (header.group(1).equals(PERMANENT)) {
-            return Optional.of(new Failure(Kind.PERMANENT, where, new PermanentFailureException(error)));
+            Exception report =
+                    StackTrace.recorded(new PermanentFailureException(error), lines.length > 1 ? lines[1] : "");
+            return Optional.of(new Failure(Kind.PERMANENT, where, report));
         }
         Duration delay = Duration.ofMillis(Long.parseLong(header.group(1)));
         return Optional.of(new Failure(Kind.WAIT, where, new RetryAfterException(error, delay), delay));

@@ -2,6 +2,8 @@ package org.eeoutbox.relay.delivery.rules;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicies;
@@ -24,9 +26,9 @@ public final class Attempts {
     }
 
     /** What the consumer is told about its next call. */
-    public synchronized Attempt next(String consumer) {
+    public synchronized Attempt next(String consumer, Optional<UUID> request) {
         Tally tally = tallies.getOrDefault(consumer, initial);
-        return new Attempt(tally.attempts() + 1, rules(consumer, onFailure).isLastAttempt(tally));
+        return new Attempt(tally.attempts() + 1, rules(consumer, onFailure).isLastAttempt(tally), request);
     }
 
     /** Counts a verdict, and returns what follows from it. */

@@ -234,7 +234,8 @@ class LocalDestinationTest {
                         brokers.add("heartbeat");
                     }
                 },
-                Map.of("orders", local));
+                Map.of("orders", local),
+                List.of());
 
         assertThat(publisher.publish(event("kafka"))).isSameAs(ack);
         assertThat(publisher.replay(event("kafka"))).isSameAs(ack);

@@ -10,6 +10,9 @@ public final class Events {
     @Outboxed(aggregate = "shop", type = "orders", channel = "orders")
     public record Orders(@AggregateId String key, int number) {}
 
+    @Outboxed(aggregate = "shop", type = "reprocessed", channel = "reprocessed")
+    public record Reprocessed(@AggregateId String key, int number) {}
+
     @Outboxed(aggregate = "shop", type = "purchases", channel = "purchases")
     public record Purchases(@AggregateId String key, int number) {}
 

@@ -30,6 +30,12 @@ public class Services {
         em.persist(new Note("orders", event.number(), "invoice"));
     }
 
+    @Incoming("reprocessed")
+    @Idempotent("reprocessed")
+    public void reprocessed(Events.Reprocessed event) {
+        em.persist(new Note("reprocessed", event.number(), "invoice"));
+    }
+
     /** The first call outlasts the relay's claim, as a first call on a cold server may. */
     @Incoming("slow-call")
     @Idempotent("slow-call")

@@ -1,0 +1,81 @@
+package org.eeoutbox.simulation.host;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
+
+/** The outbox tables and a table of effects on a server, with a user for the nodes and one for operators, as in roles.sql. */
+public final class ProductionDatabase implements AutoCloseable {
+
+    private static final String PASSWORD = "secret";
+
+    private final DatabaseServer server;
+    private final boolean mySql;
+    public final Schema schema;
+    public final Database nodes;
+    public final DataSource operator;
+    public final DataSource eraser;
+
+    /** Closes the server with itself. */
+    public ProductionDatabase(DatabaseServer server) throws SQLException {
+        this.server = server;
+        this.mySql = server.product() == DatabaseProduct.MYSQL;
+        schema = new Schema(server.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT);
+        String roles = new Scripts(schema.dialect(), TableNames.DEFAULT)
+                .source("roles")
+                .orElseThrow();
+        execute(mySql ? roles.replaceAll("(?m)^--.*", "").split(";\n", 0) : new String[] {roles});
+        execute("CREATE TABLE effect (name varchar(200))", "GRANT INSERT ON effect TO outbox_application");
+        nodes = new Database(user("shop", "outbox_application, outbox_relay"));
+        operator = unpooled(user("oncall", "outbox_operator"));
+        eraser = unpooled(user("privacy", "outbox_operator, outbox_eraser"));
+    }
+
+    private String user(String name, String roles) throws SQLException {
+        if (mySql) {
+            String account = name + "@'127.0.0.1'";
+            execute(
+                    "CREATE USER " + account + " IDENTIFIED BY '" + PASSWORD + "'",
+                    "GRANT " + roles + " TO " + account,
+                    "SET DEFAULT ROLE ALL TO " + account);
+        } else {
+            execute("CREATE USER " + name + " PASSWORD '" + PASSWORD + "' IN ROLE " + roles);
+        }
+        return server.jdbcUrl() + "?user=" + name + "&password=" + PASSWORD
+                + (mySql ? "&sslMode=DISABLED&allowPublicKeyRetrieval=true" : "");
+    }
+
+    private static DataSource unpooled(String url) {
+        return Proxies.of(DataSource.class, (method, arguments) -> DriverManager.getConnection(url));
+    }
+
+    /** As the owner. */
+    public void execute(String... statements) throws SQLException {
+        try (Connection connection = server.dataSource().getConnection()) {
+            for (String statement : statements) {
+                Sql.verbatim(connection).execute(statement);
+            }
+        }
+    }
+
+    /** The first column, as the owner reads it. */
+    public List<String> strings(String query, Object... parameters) throws SQLException {
+        try (Connection connection = server.dataSource().getConnection()) {
+            return schema.context().on(connection).strings(query, parameters);
+        }
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+        server.close();
+    }
+}

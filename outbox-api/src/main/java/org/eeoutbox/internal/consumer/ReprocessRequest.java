@@ -1,0 +1,127 @@
+package org.eeoutbox.internal.consumer;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An operator's request that one consumer process an event again. This is a stored format.
+ *
+ * <p>It is an unordered event on the consumer's {@linkplain Parking#channel channel}, and repeats either a parked copy or the
+ * producer's own row. A header marks it, since earlier releases drop a column that they do not know when they move a row. They
+ * would take it for a duplicate, so it has a row format that they leave alone.
+ */
+@NullMarked
+public final class ReprocessRequest {
+
+    /** The header that marks a request. Its value is the request's id. */
+    public static final String HEADER = "outbox.reprocess";
+
+    /** The row format of an unpublished request. */
+    public static final int FORMAT = 2;
+
+    /** What the producer's row had in the columns that a request changes: its time, sequence and previous sequence. */
+    private static final String ROW = "outbox.row";
+
+    private static final Set<String> OWN = Set.of(HEADER, ROW, ParkingChannel.ORIGINAL_ID);
+
+    private ReprocessRequest() {}
+
+    /**
+     * Names the inbox key by which a request takes effect once.
+     *
+     * @param request its id
+     * @return a key that differs from the event's own
+     */
+    public static String inboxKey(UUID request) {
+        return "reprocess:" + request;
+    }
+
+    /**
+     * Tells a request from a parked copy.
+     *
+     * @param headers of a row on a consumer's channel
+     * @return whether it is a request
+     */
+    public static boolean isMarked(Map<String, String> headers) {
+        return headers.containsKey(HEADER);
+    }
+
+    /**
+     * Builds a request from a parked copy, or from an earlier request.
+     *
+     * @param request its id
+     * @param copy the headers of that row
+     * @return the request's headers
+     */
+    public static Map<String, String> ofCopy(UUID request, Map<String, String> copy) {
+        Map<String, String> headers = new TreeMap<>(copy);
+        headers.remove(ParkingChannel.FAILURE);
+        headers.put(HEADER, request.toString());
+        return headers;
+    }
+
+    /**
+     * Builds a request from the producer's row.
+     *
+     * @param request its id
+     * @param event as it was published
+     * @return the request's headers
+     */
+    public static Map<String, String> ofEvent(UUID request, OutboxEvent event) {
+        Map<String, String> headers = new TreeMap<>(event.message().headers());
+        StringBuilder row = new StringBuilder(event.occurredAt().toString());
+        event.sequence()
+                .ifPresent(sequence -> row.append(' ')
+                        .append(sequence)
+                        .append(' ')
+                        .append(event.previousSequence().orElse(0)));
+        headers.put(ROW, row.toString());
+        headers.put(ParkingChannel.ORIGINAL_ID, event.id().toString());
+        headers.put(HEADER, request.toString());
+        return headers;
+    }
+
+    /**
+     * Restores the event that {@link #ofEvent} was given.
+     *
+     * @param request a row on a consumer's channel
+     * @param channel the event's own
+     * @return empty unless the row is a request that repeats the producer's row
+     */
+    public static Optional<OutboxEvent> event(OutboxEvent request, String channel) {
+        OutboxMessage stored = request.message();
+        String row = stored.headers().get(ROW);
+        if (row == null) {
+            return Optional.empty();
+        }
+        String[] columns = row.split(" ", -1);
+        boolean ordered = columns.length == 3;
+        OutboxMessage.Builder message = OutboxMessage.about(stored.aggregateType(), stored.aggregateId())
+                .channel(channel)
+                .type(stored.type())
+                .version(stored.version())
+                .contentType(stored.contentType());
+        stored.payload().ifPresent(message::payload);
+        stored.headers().forEach((name, value) -> {
+            if (!OWN.contains(name)) {
+                message.header(name, value);
+            }
+        });
+        return Optional.of(new OutboxEvent(
+                UUID.fromString(stored.headers().getOrDefault(ParkingChannel.ORIGINAL_ID, "")),
+                (ordered ? message : message.unordered()).build(),
+                ordered ? OptionalLong.of(Long.parseLong(columns[1])) : OptionalLong.empty(),
+                ordered ? OptionalLong.of(Long.parseLong(columns[2])) : OptionalLong.empty(),
+                Instant.parse(columns[0]),
+                request.shard(),
+                request.position()));
+    }
+}
