@@ -58,6 +58,12 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
+    <dependency>
+      <!-- for the operations that the tests call from outside the server -->
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- The tests assemble their applications from this WAR's libraries and their own package "shop". -->

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
+import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.AggregateKey;
@@ -120,10 +121,11 @@ abstract class StackTraceContract extends ErasureContract {
         UUID failed = tables.pending(Event.of("a", 1)).id();
         fail("first", AT_ONCE);
         UUID done = tables.published(Event.of("b", 1), "2020-01-01T00:00:00Z").id();
-        OutboxStore current = relay();
+        // The test of version 5 may have dropped the table of consumers, and its grants with it.
+        OutboxStore current = new JdbcOutboxStore(owner(), schema, 8, true);
         current.offer(List.of(new ServedConsumer("orders", "mailer", false)));
         current.pending(Set.of("orders"));
-        assertThat(operations.reprocess(done, "mailer", WHY).done()).isTrue();
+        assertThat(operations(owner()).reprocess(done, "mailer", WHY).done()).isTrue();
         ShardId requests = new ShardId("orders@mailer", OutboxTables.SHARD);
         Limits limits = new Limits(10, 1_000_000, Duration.ofMinutes(1));
 
