@@ -64,22 +64,28 @@ final class Servers implements AutoCloseable {
     void start(BrokerKind kind) {
         brokerKind = kind;
         progress.say("Logs: " + directory);
+        Parallel.run(this::startDatabases, this::startBroker);
+        progress.step("Payara Micro twice, with the orders and the billing service", () -> {
+            orders = begin("orders", archives.orders(), port, "customers/nobody", orderData);
+            billing = begin("billing", archives.billing(), 0, "customers/nobody/invoices", billingData);
+            orders.awaitReady();
+            return billing.awaitReady();
+        });
+    }
+
+    private void startDatabases() {
         Function<String, Database.Running> databases =
                 progress.step("database " + database, () -> database.start(directory, this::opened));
         orderData = withTables(databases.apply("orders"));
         billingData = withTables(databases.apply("billing"));
+    }
+
+    private void startBroker() {
         broker = progress.step(
-                kind.product(), () -> kind.start(new BrokerOptions(directory, PARTITIONS, false, List.of())));
+                brokerKind.product(),
+                () -> brokerKind.start(new BrokerOptions(directory, PARTITIONS, false, List.of())));
         opened(broker);
         CHANNELS.values().forEach(broker::create);
-        progress.step("Payara Micro with the orders service", () -> {
-            orders = begin("orders", archives.orders(), port, "customers/nobody", orderData);
-            return orders.awaitReady();
-        });
-        progress.step("Payara Micro with the billing service", () -> {
-            billing = begin("billing", archives.billing(), 0, "customers/nobody/invoices", billingData);
-            return billing.awaitReady();
-        });
     }
 
     private Database.Running withTables(Database.Running data) {
