@@ -55,8 +55,15 @@ final class Service implements AutoCloseable {
     }
 
     Service awaitReady() {
-        server.awaitReady(api().resolve(probe), BOOT_LIMIT, stages);
+        server.awaitReady(api().resolve(probe), BOOT_LIMIT, stages.andThen(this::checkDeployment));
         return this;
+    }
+
+    /** Payara Micro keeps running without an application whose archive it cannot read. */
+    private void checkDeployment(String logLine) {
+        if (logLine.contains("Exception while deploying the app [") && logLine.contains("] : ")) {
+            throw new IllegalStateException(logLine.strip() + " (see " + server.log() + ")");
+        }
     }
 
     URI api() {
