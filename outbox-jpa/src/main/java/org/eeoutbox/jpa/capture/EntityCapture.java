@@ -25,7 +25,7 @@ final class EntityCapture {
         SQL
     }
 
-    /** Each entity costs a round trip and a dirty check of the persistence context; one statement takes 100 rows. */
+    /** Each entity may cost a round trip and a dirty check of the persistence context; one statement takes 100 rows. */
     private static final int MAX_EVENTS = 4;
 
     /** A server may start a unit more than once: Open Liberty does for each component that resolves its data source. */
@@ -55,24 +55,22 @@ final class EntityCapture {
                 && mapping.canPersist(transaction);
     }
 
-    boolean drawsSequence(EntityManager em) {
-        return prepare(em).drawsSequence();
+    boolean drawsSequences(EntityManager em, int events) {
+        return prepare(em).drawsSequences(events);
     }
 
-    /** Flushes each row, because positions follow the order of the INSERTs and a provider may reorder those of one flush. */
     void persist(EntityManager em, List<PendingEvent> events, Function<PendingEvent, @Nullable Long> sequences) {
-        for (PendingEvent event : events) {
-            EventRow row = new EventRow(
-                    event.id(),
-                    event.message(),
-                    Headers.toColumn(event.headers()),
-                    event.shard(),
-                    sequences.apply(event),
-                    event.occurredAt().truncatedTo(ChronoUnit.MICROS));
-            em.persist(row);
-            em.flush();
-            // An extended persistence context would keep every payload.
-            em.detach(row);
-        }
+        List<EventRow> rows = events.stream()
+                .map(event -> new EventRow(
+                        event.id(),
+                        event.message(),
+                        Headers.toColumn(event.headers()),
+                        event.shard(),
+                        sequences.apply(event),
+                        event.occurredAt().truncatedTo(ChronoUnit.MICROS)))
+                .toList();
+        prepare(em).persist(em, rows);
+        // An extended persistence context would keep every payload.
+        rows.forEach(em::detach);
     }
 }

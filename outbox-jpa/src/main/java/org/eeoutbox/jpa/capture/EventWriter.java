@@ -64,9 +64,9 @@ final class EventWriter {
     void persist(EntityManager em, List<PendingEvent> events) {
         EntityCapture entities = this.entities.orElse(null);
         if (entities != null && entities.accepts(em, verbatim, events)) {
-            boolean inOneStatement = isOneOrdered(events) && entities.drawsSequence(em);
+            boolean insertsDraw = isOneSequence(events) && entities.drawsSequences(em, events.size());
             explainConflict(() -> entities.persist(
-                    em, events, inOneStatement ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
+                    em, events, insertsDraw ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
         } else {
             write(events);
         }
@@ -85,6 +85,13 @@ final class EventWriter {
 
     private static boolean isOneOrdered(List<PendingEvent> events) {
         return events.size() == 1 && events.get(0).message().ordered();
+    }
+
+    /** The counters of several aggregates must be locked in sorted order, so their INSERTs cannot do it. */
+    private static boolean isOneSequence(List<PendingEvent> events) {
+        return events.stream()
+                .allMatch(event -> event.message().ordered()
+                        && event.aggregate().equals(events.get(0).aggregate()));
     }
 
     private static void explainConflict(Runnable writing) {

@@ -66,6 +66,15 @@ public interface CaptureDialect {
         return Optional.empty();
     }
 
+    /**
+     * The same statement for a provider that binds each column once. Only for a dialect that has that statement.
+     *
+     * @param parameters the columns in the order in which they are bound
+     */
+    default String insertDrawingSequence(List<String> parameters) {
+        throw new UnsupportedOperationException();
+    }
+
     /** Converts a text parameter to a UUID column's type. JPA providers disagree on how to bind anything but text. */
     default String uuidParameter() {
         return "CAST(? AS uuid)";

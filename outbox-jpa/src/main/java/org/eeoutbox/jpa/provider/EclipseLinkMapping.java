@@ -42,15 +42,21 @@ final class EclipseLinkMapping {
         }
         entity.storeTimeInUtc(dialect);
         Optional<String> drawing = dialect.insertDrawingSequence(column -> value(dialect, column));
-        entity.insertBy(drawing.orElseGet(() -> plainInsert(dialect)), schema);
+        InsertText insert = new InsertText(schema, drawing.orElseGet(() -> plainInsert(dialect)));
+        entity.insertBy(insert);
         entity.keepOutOfSharedCache(session);
-        return new Adapted(drawing.isPresent());
+        return new Adapted(insert, drawing.isPresent());
     }
 
-    private record Adapted(boolean drawsSequence) implements EntityMapping {
+    private record Adapted(InsertText insert, boolean draws) implements EntityMapping {
         @Override
         public boolean canPersist(CallerSql transaction) {
-            return true;
+            return insert.isCurrent();
+        }
+
+        @Override
+        public boolean drawsSequences(int events) {
+            return draws;
         }
     }
 
@@ -73,13 +79,9 @@ final class EclipseLinkMapping {
     }
 
     /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */
-    private void insertBy(String insert, Schema schema) throws ReflectiveOperationException {
+    private void insertBy(InsertText insert) throws ReflectiveOperationException {
         Object queries = get(descriptor, "getQueryManager");
-        call(
-                queries,
-                "setInsertSQLString",
-                String.class,
-                schema.captureContext().text(insert));
+        call(queries, "setInsertSQLString", String.class, insert.text());
         // One @Multitenant entity makes the unit reject native SQL. Only this statement is exempted.
         call(get(queries, "getInsertQuery"), "setAllowNativeSQLQuery", Boolean.class, true);
     }

@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.provider;
 
 import jakarta.persistence.EntityManager;
+import java.util.List;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.store.Schema;
 
@@ -11,9 +13,20 @@ public interface EntityMapping {
     /** Whether persisting the entity in this transaction writes the same row, to the same table, as a statement. */
     boolean canPersist(CallerSql transaction);
 
-    /** Whether the entity's own INSERT draws its sequence if that is {@link org.eeoutbox.jpa.dialect.CaptureDialect#DRAW}. */
-    default boolean drawsSequence() {
+    /**
+     * Whether so many entities of one aggregate should be persisted with the sequence {@link
+     * org.eeoutbox.jpa.dialect.CaptureDialect#DRAW}, so that their own INSERTs draw it.
+     */
+    default boolean drawsSequences(int events) {
         return false;
+    }
+
+    /** Flushes each row, because positions follow the order of the INSERTs and a provider may reorder those of one flush. */
+    default void persist(EntityManager em, List<EventRow> rows) {
+        for (EventRow row : rows) {
+            em.persist(row);
+            em.flush();
+        }
     }
 
     /** Checks the unit's mapping and adapts it to the database. Call it once per unit. */
@@ -26,7 +39,10 @@ public interface EntityMapping {
             }
             if (provider.startsWith("org.hibernate.")) {
                 HibernateMapping mapping = new HibernateMapping(schema);
-                return mapping.mismatch(session).map(EntityMapping::unusable).orElse(mapping);
+                return mapping.mismatch(session)
+                        .map(EntityMapping::unusable)
+                        .or(() -> HibernateInsert.install(session, schema))
+                        .orElse(mapping);
             }
             return unusable("the provider of " + provider + " is neither Hibernate nor EclipseLink");
         } catch (ReflectiveOperationException | LinkageError e) {

@@ -11,7 +11,7 @@ import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Schema;
 
-/** Hibernate's mapping cannot be changed once the unit has started, so it is only checked. */
+/** Checks Hibernate's mapping, and persists with Hibernate's own INSERT where {@link HibernateInsert} does not apply. */
 record HibernateMapping(Schema schema) implements EntityMapping {
 
     private static final List<String> COLUMNS = List.of(EventColumns.ALL.split(", ", -1));

@@ -15,7 +15,7 @@ class CaptureIT extends CaptureContract {
 
     @Override
     String expectedInsert() {
-        // Hibernate's, or the one that EclipseLink is given for the entity.
-        return "(?is)INSERT INTO .*|WITH counter .* AS drawn FROM counter.*";
+        // The one that either provider is given for the entity.
+        return "(?s)WITH .* AS drawn FROM counter.*";
     }
 }

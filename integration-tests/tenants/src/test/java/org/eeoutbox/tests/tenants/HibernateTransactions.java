@@ -15,6 +15,15 @@ import org.junit.jupiter.api.Test;
 
 /** The tenant of a transaction in each of Hibernate's styles. A subclass starts the server. */
 abstract class HibernateTransactions {
+    private static final String RECORD_INSERTS = """
+            CREATE TABLE inserts (id text, seen text);
+            CREATE FUNCTION record_insert() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+              INSERT INTO inserts VALUES (NEW.aggregateid, NEW.sequence || ' ' || current_query());
+              RETURN NULL;
+            END $$;
+            CREATE TRIGGER recorded AFTER INSERT ON outbox_event FOR EACH ROW EXECUTE FUNCTION record_insert();
+            """;
+
     static Server server;
 
     @AfterAll
@@ -35,6 +44,22 @@ abstract class HibernateTransactions {
             assertThat(run("root", order)).isEqualTo("committed");
 
             app().awaitInvoices(order + 1, "acme 3", "globex 3");
+        }
+
+        @Test
+        void theEntitysInsertDrawsTheSequence() {
+            Databases databases = app().databases();
+            String store = databases.storeOf("acme");
+            databases.execute(store, RECORD_INSERTS);
+            try {
+                long order = invoiceBoth();
+
+                assertThat(databases.strings(store, "SELECT seen FROM inserts WHERE id LIKE '%" + order + "'"))
+                        .hasSize(2)
+                        .allMatch(seen -> seen.startsWith("1 WITH v AS "));
+            } finally {
+                databases.execute(store, "DROP FUNCTION record_insert CASCADE");
+            }
         }
     }
 

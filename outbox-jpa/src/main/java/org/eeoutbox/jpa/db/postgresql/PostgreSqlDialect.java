@@ -87,25 +87,54 @@ public final class PostgreSqlDialect implements Dialect {
         List<Object> all = new ArrayList<>(List.of(increment.channel(), increment.type(), increment.id()));
         all.addAll(parameters);
         String select = " SELECT " + values + ", counter.last_sequence FROM counter";
-        sql.update(withCounter("?, ?, ?", "") + insert + select, all.toArray());
+        sql.update("WITH " + counter("?, ?, ?", "") + insert + select, all.toArray());
     }
 
-    /** The aggregate function reads all of the counter's statement, so the position is drawn under its lock here too. */
     @Override
     public Optional<String> insertDrawingSequence(UnaryOperator<String> value) {
+        return Optional.of("WITH " + drawAndInsert(value, ""));
+    }
+
+    /** The planner inlines the row of parameters, so the payload is not copied. */
+    @Override
+    public String insertDrawingSequence(List<String> parameters) {
+        String row = parameters.stream()
+                .map(column -> "CAST(? AS " + capturedType(column) + ") AS " + column)
+                .collect(joining(", "));
+        return "WITH v AS NOT MATERIALIZED (SELECT " + row + "), " + drawAndInsert(column -> "v." + column, "v");
+    }
+
+    /** Text has no length here: a cast would cut off what the column must reject. */
+    private static String capturedType(String column) {
+        return switch (column) {
+            case "id" -> "uuid";
+            case "shard", "schema_version" -> "integer";
+            case "sequence" -> "bigint";
+            case "payload" -> "bytea";
+            case "occurred_at" -> "timestamp with time zone";
+            default -> "varchar";
+        };
+    }
+
+    /**
+     * The aggregate function reads all of the counter's statement, so the position is drawn under its lock here too.
+     *
+     * @param source the relation that the values come from, or an empty string
+     */
+    private String drawAndInsert(UnaryOperator<String> value, String source) {
         String sequence = "CAST(" + value.apply("sequence") + " AS bigint)";
         String key =
                 Stream.of("channel", "aggregatetype", "aggregateid").map(value).collect(joining(", "));
         String values = Stream.of(EventColumns.CAPTURED.split(", "))
                 .map(column -> column.equals("sequence") ? "COALESCE(c.drawn, " + sequence + ")" : value.apply(column))
                 .collect(joining(", "));
-        return Optional.of(withCounter(key, " WHERE " + sequence + " = " + DRAW) + "INSERT INTO outbox_event ("
-                + EventColumns.CAPTURED + ") SELECT " + values
-                + " FROM (SELECT MAX(last_sequence) AS drawn FROM counter) c");
+        return counter(key, (source.isEmpty() ? "" : " FROM " + source) + " WHERE " + sequence + " = " + DRAW)
+                + "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") SELECT " + values + " FROM "
+                + (source.isEmpty() ? "" : source + ", ") + "(SELECT MAX(last_sequence) AS drawn FROM counter) c";
     }
 
-    private String withCounter(String key, String condition) {
-        return "WITH counter AS (INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT " + key + ", 1 + "
+    private String counter(String key, String condition) {
+        return "counter AS (INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT " + key + ", 1 + "
                 + SequenceFloor.START.expression(this) + condition
                 + " ON CONFLICT (channel, aggregatetype, aggregateid)"
                 + " DO UPDATE SET last_sequence = 1 + GREATEST(a.last_sequence, "
