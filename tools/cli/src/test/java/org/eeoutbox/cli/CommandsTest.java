@@ -46,7 +46,7 @@ class CommandsTest {
         assertStatus(1, false);
         assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[2,3,4,5,6]");
         assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[]");
-        assertStatus(5, true);
+        assertStatus(6, true);
         sql.execute("INSERT INTO outbox_schema (version) VALUES (99)");
         assertStatus(99, true);
         sql.execute("DROP TABLE outbox_audit");
