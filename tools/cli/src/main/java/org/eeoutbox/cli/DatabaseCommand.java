@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,12 +20,28 @@ abstract class DatabaseCommand extends BaseCommand {
     @Option(names = "--as", paramLabel = "NAME", description = "Your name in the audit. Default: the OS user.")
     private String actor;
 
+    private OperationsDatabase outbox;
+
+    /** The database, while the command runs. */
+    final OperationsDatabase database() {
+        return outbox;
+    }
+
+    final OutboxInspection inspection() {
+        return outbox.inspectAs(actor());
+    }
+
     /** Refuses what can be refused without the database. */
     void check() {}
 
     /** Whether the user has said so, where that is needed. */
     boolean isConfirmed() {
         return true;
+    }
+
+    /** Why the command needs a confirmation. */
+    String consequence() {
+        return "This cannot be undone";
     }
 
     /** The command's filters; empty ones if it takes none. */
@@ -54,11 +71,11 @@ abstract class DatabaseCommand extends BaseCommand {
         check();
         criteria().timeNotes().forEach(note -> tell("outboxctl: " + note));
         if (!isConfirmed()) {
-            tell("outboxctl: nothing changed. This cannot be undone: preview it with --dry-run, then add --yes.");
+            tell("outboxctl: nothing changed. " + consequence() + ": preview it with --dry-run, then add --yes.");
             return Outboxctl.NOT_DONE;
         }
         DataSource source = database.dataSource(environment(), false);
-        OperationsDatabase outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
+        outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
         OutboxOperations operations = outbox.as(actor(), namesTenant());
         criteria().channel().ifPresent(channel -> {
             List<String> known = outbox.channels();

@@ -8,16 +8,21 @@ import java.io.PrintWriter;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
+import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 
 /** One JSON object on one line. What is absent is null; times are ISO 8601 in UTC. */
 final class JsonReport implements Report {
+
+    /** JSON allows these in a string, but a terminal may obey them. */
+    private static final Pattern UNESCAPED_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
 
     private final PrintWriter out;
 
@@ -35,7 +40,12 @@ final class JsonReport implements Report {
     }
 
     @Override
-    public void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content) {
+    public void details(
+            EventDetails details,
+            List<ParkedEvent> parked,
+            Optional<String> stackTrace,
+            Optional<EventView> view,
+            Optional<EventContent> content) {
         JsonArrayBuilder copies = Json.createArrayBuilder();
         JsonValue own = JsonValue.NULL;
         for (ParkedEvent each : parked) {
@@ -48,7 +58,9 @@ final class JsonReport implements Report {
         JsonObjectBuilder json = event(details.event())
                 .add("block", details.block().map(JsonReport::block).orElse(JsonValue.NULL))
                 .add("parked", own)
-                .add("copies", copies);
+                .add("copies", copies)
+                .add("stackTrace", ViewJson.text(stackTrace))
+                .add("view", ViewJson.nullable(view, ViewJson::event));
         content.ifPresent(carried -> json.add("content", content(carried)));
         print(json);
     }
@@ -119,7 +131,7 @@ final class JsonReport implements Report {
                 .build();
     }
 
-    private static JsonValue failure(EventInfo.Failure failure) {
+    static JsonValue failure(EventInfo.Failure failure) {
         return Json.createObjectBuilder()
                 .add("attempts", failure.attempts())
                 .add("kind", failure.kind())
@@ -155,7 +167,9 @@ final class JsonReport implements Report {
                         content.headers().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL));
     }
 
-    private void print(JsonObjectBuilder json) {
-        out.println(json.build());
+    void print(JsonObjectBuilder json) {
+        out.println(UNESCAPED_CONTROL
+                .matcher(json.build().toString())
+                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0))));
     }
 }

@@ -29,6 +29,7 @@ import picocli.CommandLine.TypeConversionException;
         subcommands = {
             StatusCommand.class,
             DoctorCommand.class,
+            InspectCommand.class,
             FindCommand.class,
             ScheduledCommand.class,
             ShowCommand.class,
@@ -40,6 +41,7 @@ import picocli.CommandLine.TypeConversionException;
             EraseCommand.class,
             EraseTenantCommand.class,
             ReplayCommand.class,
+            ReprocessCommand.class,
             PauseCommand.class,
             ResumeCommand.class,
             RestartSequencesCommand.class,
@@ -128,12 +130,16 @@ public final class Outboxctl {
 
     private static UUID id(String text) {
         try {
-            // MySQL's clients show an ID as 32 hex digits.
-            return UUID.fromString(text.strip()
-                    .replaceFirst("^(?:0[xX])?(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5"));
+            return UUID.fromString(withHyphens(text));
         } catch (IllegalArgumentException e) {
-            throw new TypeConversionException("'" + text + "' is not an event ID; 'outboxctl find' lists them");
+            throw new TypeConversionException("'" + text + "' is not an event ID; 'outboxctl find' lists them,"
+                    + " and 'outboxctl inspect' also takes an aggregate's ID");
         }
+    }
+
+    /** MySQL's clients show an ID as 32 hex digits. */
+    static String withHyphens(String id) {
+        return id.strip().replaceFirst("^(?:0[xX])?(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5");
     }
 
     /** JSON is UTF-8, whatever the shell speaks. */

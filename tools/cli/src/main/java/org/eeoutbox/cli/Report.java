@@ -6,6 +6,7 @@ import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventPage;
+import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 
@@ -14,7 +15,13 @@ interface Report {
 
     void page(String kind, EventPage page);
 
-    void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content);
+    /** For a parked copy, {@code view} describes its original. */
+    void details(
+            EventDetails details,
+            List<ParkedEvent> parked,
+            Optional<String> stackTrace,
+            Optional<EventView> view,
+            Optional<EventContent> content);
 
     void outcomes(List<Outcome> outcomes, boolean dryRun);
 

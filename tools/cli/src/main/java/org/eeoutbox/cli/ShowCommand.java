@@ -9,11 +9,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.payload.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
+import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.ParkedEvent;
+import org.eeoutbox.operations.SearchResult;
 import org.eeoutbox.spi.AesGcmProtector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** Tells all about one event. */
 @Command(
         name = "show",
-        description = "Show an event, its last error and what blocks its aggregate.",
+        description = "Show an event, its last error, its consumers and what blocks its aggregate.",
         usageHelpAutoWidth = true)
 final class ShowCommand extends DatabaseCommand {
 
@@ -78,7 +81,8 @@ final class ShowCommand extends DatabaseCommand {
                 ? details.flatMap(found -> operations.content(found.event().id()))
                 : Optional.empty();
         if (details.isEmpty() || wanted && content.isEmpty()) {
-            tell("outboxctl: there is no event " + Texts.lines(asked));
+            tell("outboxctl: there is no event " + Texts.lines(asked)
+                    + ". 'outboxctl inspect' also finds discarded and received events.");
             return Outboxctl.NOT_DONE;
         }
         Optional<byte[]> bytes = content.flatMap(EventContent::payload);
@@ -88,14 +92,31 @@ final class ShowCommand extends DatabaseCommand {
         if (payloadFile != null) {
             bytes.ifPresent(this::write);
         }
+        UUID shown = details.get().event().id();
         report.details(
-                details.get(), parked, payload ? content.map(found -> printable(found, report)) : Optional.empty());
+                details.get(),
+                parked,
+                operations.stackTrace(shown),
+                view(shown),
+                payload ? content.map(found -> printable(found, report)) : Optional.empty());
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
                     "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");
             return Outboxctl.NOT_DONE;
         }
         return 0;
+    }
+
+    /** A repair needs this command, so it works even if this larger query fails. */
+    private Optional<EventView> view(UUID event) {
+        try {
+            SearchResult found = inspection().search(event.toString(), Optional.empty());
+            found.notes().forEach(note -> tell("outboxctl: " + Texts.lines(note)));
+            return found.events().stream().findFirst();
+        } catch (OutboxStoreException e) {
+            tell("outboxctl: the event's consumers are unknown. " + Texts.lines(String.valueOf(e.getMessage())));
+            return Optional.empty();
+        }
     }
 
     /** A table would alter a binary payload that happens to be valid UTF-8. JSON escapes it without loss. */

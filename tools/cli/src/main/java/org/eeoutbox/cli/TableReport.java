@@ -10,6 +10,7 @@ import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
+import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 
@@ -103,7 +104,12 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void details(EventDetails details, List<ParkedEvent> parked, Optional<EventContent> content) {
+    public void details(
+            EventDetails details,
+            List<ParkedEvent> parked,
+            Optional<String> stackTrace,
+            Optional<EventView> view,
+            Optional<EventContent> content) {
         EventInfo event = details.event();
         line("event", event.id().toString());
         line("state", Names.of(event.state()) + " since " + event.since());
@@ -121,7 +127,12 @@ final class TableReport implements Report {
             line("attempts", "" + failure.attempts());
             line(event.hasFailed() ? "error" : "note", problem(event, failure));
         });
+        stackTrace.ifPresent(trace -> line("trace", trace.strip().replace("\r\n", "\n")));
         details.block().ifPresent(block -> line("block", block(event, block)));
+        view.ifPresent(found -> {
+            out.println("consumers");
+            new ViewText(out, false).consumers(found);
+        });
         content.ifPresent(this::content);
     }
 

@@ -93,7 +93,8 @@ record UnreadCheck(Sql sql) {
                 + " consumer was renamed, and has since got these events from a new group or a replay, restoring its name"
                 + " would repeat their effect. So first discard those that have taken effect; a waiting one needs 'skip'"
                 + " before 'discard'. For the rest, restore the name and the setting until the channel is drained, but keep"
-                + " the group that is in use now: the old one would deliver newer events again.";
+                + " the group that is in use now: the old one would deliver newer events again. A request to"
+                + " reprocess an event needs only the relay and the consumer.";
     }
 
     private List<Finding> outsideShards(String table) throws SQLException {

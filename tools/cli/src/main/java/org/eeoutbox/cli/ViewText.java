@@ -1,0 +1,157 @@
+package org.eeoutbox.cli;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.AggregateView;
+import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.ConsumerView;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventView;
+import org.jspecify.annotations.NullMarked;
+
+/** The views of aggregates and events as indented text. No stored text can begin a line that looks like one of ours. */
+@NullMarked
+record ViewText(PrintWriter out, boolean wholeTraces) {
+
+    private static final int TRACE_LINES = 4;
+    private static final String EVENT = "  ";
+    private static final String CONSUMER = "    ";
+
+    void result(InspectCommand.Result result) {
+        if (result.matches().size() > 1) {
+            out.println("Several aggregates have this ID. Put the type before it:");
+            result.matches().forEach(match -> line(EVENT, name(match)));
+        }
+        result.aggregate().ifPresent(this::aggregate);
+        for (EventView event : result.events()) {
+            line("", event.aggregate().map(ViewText::name).orElse("Unknown aggregate"));
+            event(event);
+        }
+        Stream.concat(result.notes().stream(), result.aggregate().stream().flatMap(view -> view.notes().stream()))
+                .distinct()
+                .forEach(note -> line("", "Note: " + note));
+    }
+
+    private void aggregate(AggregateView view) {
+        int count = view.events().size();
+        line("", name(view.aggregate()) + ": " + count + (count == 1 ? " event" : " events") + " in this database");
+        for (AggregateView.Progress progress : view.progress()) {
+            line(
+                    EVENT,
+                    progress.consumer() + " has seen sequence " + progress.sequence() + " from " + progress.source()
+                            + " on " + progress.seenOn() + ". That does not show which events it has processed.");
+        }
+        view.actions().forEach(entry -> action(EVENT, entry));
+        view.events().forEach(this::event);
+        if (view.truncated()) {
+            out.println();
+            out.println("There are older events. Raise --limit, or use 'outboxctl find'.");
+        }
+    }
+
+    private void event(EventView event) {
+        String sequence = event.sequence().isPresent() ? "#" + event.sequence().getAsLong() + " " : "";
+        out.println();
+        line("", sequence + event.type().orElse("Event") + " " + event.id());
+        line(
+                EVENT,
+                Names.of(event.state())
+                        + event.stored()
+                                .flatMap(EventInfo::waiting)
+                                .map(waiting -> " (" + waiting.reason() + ")")
+                                .orElse("")
+                        + event.channel().map(channel -> " on " + channel).orElse("")
+                        + event.occurredAt()
+                                .map(time -> ", occurred " + time(time))
+                                .orElse(""));
+        event.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", id.toString()));
+        event.stored().ifPresent(row -> row.failure().ifPresent(failure -> failure(failure, row.hasFailed())));
+        trace(event.stackTrace());
+        consumers(event);
+    }
+
+    /** Each consumer with its actions, and then the event's other actions. */
+    void consumers(EventView event) {
+        if (event.consumers().isEmpty()) {
+            line(EVENT, "unknown: this database has no record of a consumer.");
+        }
+        for (ConsumerView consumer : event.consumers()) {
+            consumer(consumer.name(), consumer);
+            oldestFirst(consumer.actions()).forEach(entry -> action(CONSUMER, entry));
+            consumer.reprocessing().ifPresent(request -> consumer(consumer.name() + ", reprocessing", request));
+        }
+        oldestFirst(event.actions())
+                .filter(entry -> event.consumers().stream()
+                        .noneMatch(consumer -> consumer.actions().contains(entry)))
+                .forEach(entry -> action(EVENT, entry));
+    }
+
+    private static Stream<AuditEntry> oldestFirst(List<AuditEntry> newestFirst) {
+        return IntStream.range(0, newestFirst.size()).mapToObj(i -> newestFirst.get(newestFirst.size() - 1 - i));
+    }
+
+    private void consumer(String name, ConsumerView consumer) {
+        line(
+                EVENT,
+                name + ": " + Names.of(consumer.state())
+                        + consumer.since().map(time -> " " + time(time)).orElse("") + ". " + consumer.explanation());
+        Optional<EventInfo> copy = consumer.copy();
+        copy.ifPresent(row ->
+                field(CONSUMER, "copy", row.id() + " on " + row.aggregate().channel()));
+        consumer.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", id.toString()));
+        consumer.failure()
+                .ifPresent(failure ->
+                        failure(failure, copy.map(EventInfo::hasFailed).orElse(true)));
+        trace(consumer.stackTrace());
+    }
+
+    private void failure(EventInfo.Failure failure, boolean isError) {
+        field(CONSUMER, "attempts", Integer.toString(failure.attempts()));
+        field(CONSUMER, isError ? "error" : "note", failure.error());
+    }
+
+    private void trace(Optional<String> trace) {
+        trace.ifPresent(text -> {
+            long omitted = wholeTraces ? 0 : Math.max(0, text.lines().count() - TRACE_LINES);
+            String shown = omitted == 0
+                    ? text
+                    : text.lines().limit(TRACE_LINES).collect(Collectors.joining("\n")) + "\n(" + omitted
+                            + " more lines with 'inspect --stack-traces')";
+            field(CONSUMER, "trace", shown.replace("\t", "  "));
+        });
+    }
+
+    private void action(String indent, AuditEntry entry) {
+        field(
+                indent,
+                entry.action(),
+                time(entry.at()) + " by " + entry.actor() + ": " + entry.reason()
+                        + entry.detail().map(detail -> "\n" + detail).orElse(""));
+    }
+
+    private void field(String indent, String name, String value) {
+        String column = indent + "%-10s ".formatted(Texts.cell(name, Integer.MAX_VALUE));
+        out.println(column
+                + value.lines().map(Texts::lines).collect(Collectors.joining("\n" + " ".repeat(column.length()))));
+    }
+
+    private void line(String indent, String text) {
+        out.println(indent + Texts.cell(text, Integer.MAX_VALUE));
+    }
+
+    private static String name(AggregateRef aggregate) {
+        return aggregate.type() + " " + aggregate.id()
+                + aggregate.tenant().map(tenant -> " of the tenant " + tenant).orElse("");
+    }
+
+    private static Instant time(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+}
