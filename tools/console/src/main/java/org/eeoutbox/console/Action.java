@@ -26,6 +26,10 @@ enum Action implements Route {
             "Replay",
             FILTERS,
             "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them. Parked events are left out unless you filter by their channel."),
+    REPROCESS(
+            "Reprocess",
+            "id consumer",
+            "Makes one consumer process this event once more. No other consumer and no broker gets it."),
     ERASE(
             "Erase aggregate",
             AGGREGATE + " includeUnpublished",
@@ -60,11 +64,11 @@ enum Action implements Route {
 
     /** Whether the page shows a dry run's counts before it offers the action itself. */
     boolean countsFirst() {
-        return isBulk() || this == ERASE || this == ERASE_EVENT;
+        return isBulk() || this == ERASE || this == ERASE_EVENT || this == REPROCESS;
     }
 
     boolean isIrreversible() {
-        return Set.of(DISCARD, DISCARD_ALL, ERASE, ERASE_EVENT, RESTART_SEQUENCES)
+        return Set.of(DISCARD, DISCARD_ALL, ERASE, ERASE_EVENT, RESTART_SEQUENCES, REPROCESS)
                 .contains(this);
     }
 }

@@ -70,7 +70,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
 
     /** The target travels in the form's URL, because browsers alter line breaks in fields. */
     private void describe(Parameters in) {
-        Parameters target = in.only("id " + Route.FILTERS);
+        Parameters target = in.only("id consumer " + Route.FILTERS);
         html.putInput(action, in);
         html.put("title", action.title);
         html.put("description", action.description);

@@ -45,6 +45,7 @@ record Actions(Backend backend) {
             case REPUBLISH_ALL -> Progress.of(true, operations.republish(quarantined(in), intent, progress));
             case DISCARD_ALL -> Progress.of(true, operations.discard(quarantined(in), intent, progress));
             case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
+            case REPROCESS -> operations.reprocess(in.id(), in.required("consumer"), intent);
             case ERASE -> erase(in, intent);
             case ERASE_EVENT -> operations.erase(in.id(), intent);
             case RESTART_SEQUENCES -> operations.restartSequences(intent);

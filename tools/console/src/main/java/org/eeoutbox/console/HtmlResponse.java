@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 final class HtmlResponse {
 
     private final Exchange exchange;
+    private final String base;
     private final Map<String, @Nullable Object> model = new HashMap<>();
 
     HtmlResponse(Exchange exchange) {
         this.exchange = exchange;
-        put("base", exchange.request.getServletContext().getContextPath() + exchange.request.getServletPath());
+        this.base = exchange.request.getServletContext().getContextPath() + exchange.request.getServletPath();
+        put("base", base);
         put("user", exchange.user().orElse(null));
         put("mayRead", exchange.mayRead());
         put("operator", exchange.isOperator());
@@ -37,6 +39,12 @@ final class HtmlResponse {
                 route.parameters().stream()
                         .collect(Collectors.toMap(
                                 name -> name, name -> in.optional(name).orElse(""))));
+    }
+
+    /** Leads to another page of the same store. */
+    void redirect(String path, String query) {
+        exchange.response.setHeader("Location", base + "/" + path + "?" + model.get("storeAnd") + query);
+        exchange.write(303, "text/html", "");
     }
 
     void append(int status, String template) {

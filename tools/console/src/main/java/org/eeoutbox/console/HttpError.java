@@ -30,8 +30,12 @@ final class HttpError extends RuntimeException {
     }
 
     static HttpError noEvent(UUID id) {
+        return noEvent(id.toString());
+    }
+
+    static HttpError noEvent(String id) {
         return new HttpError(
-                404, "There is no event " + id + ". It may have been discarded, or its history has expired.");
+                404, "There is no event %.100s. It may have been discarded, or its history has expired.".formatted(id));
     }
 
     /** Classifies a failure, and logs it unless the caller caused it. */

@@ -18,7 +18,8 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
         if (route instanceof Query query) {
             exchange.allow("GET", "HEAD");
             Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(query);
-            send(200, JSON, new Queries(backend.in(backend.storeFor(in))).run(query, in));
+            Parameters routed = query == Query.SEARCH ? Search.inTenantsStore(backend, in) : in;
+            send(200, JSON, new Queries(backend.in(backend.storeFor(routed))).run(query, in));
         } else {
             act((Action) route);
         }

@@ -1,7 +1,10 @@
 package org.eeoutbox.console;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.operations.OutboxInspection;
 
 /** The HTML routes. */
 final class Pages implements Frontend {
@@ -32,12 +35,21 @@ final class Pages implements Frontend {
         // A login's redirect may append parameters of its own.
         Parameters in =
                 new Parameters(RequestReader.query(exchange.request)).only(String.join(" ", query.parameters()));
+        if (query == Query.SEARCH) {
+            search(in, 200);
+            return;
+        }
         Backend store = new StoreChoice(backend, html).choose(query, in);
         html.put("title", query.title);
         html.putInput(query, in);
         html.put("searched", in.state());
         html.put("filters", in.only(Route.FILTERS).query());
         html.put("listQuery", in.only("state id limit " + Route.FILTERS).query());
+        html.put(
+                "longestQuery",
+                in.with("limit", "" + OutboxInspection.MAX_PAGE)
+                        .only("limit " + Route.FILTERS)
+                        .query());
         try {
             Record result = new Queries(store).run(query, in);
             html.putAll(result);
@@ -45,11 +57,39 @@ final class Pages implements Frontend {
             html.finish(200, query.path());
         } catch (RuntimeException e) {
             HttpError error = HttpError.of(e);
-            if (query != Query.EVENTS && query != Query.SCHEDULED) {
+            if (query == Query.EVENT && error.status == 404) {
+                search(in, 404);
+                return;
+            } else if (query != Query.EVENTS && query != Query.SCHEDULED) {
                 throw error;
             }
             html.put("alert", error.detail);
             html.finish(error.status, query.path());
+        }
+    }
+
+    /** Opens the only match, lists several, or explains why there may be none. */
+    private void search(Parameters given, int statusWithoutMatch) {
+        html.put("page", Query.SEARCH.path());
+        html.put("title", Query.SEARCH.title);
+        html.putInput(Query.SEARCH, given);
+        Search found;
+        try {
+            Parameters in = Search.inTenantsStore(backend, given);
+            found = Search.run(new StoreChoice(backend, html).choose(Query.SEARCH, in), in);
+        } catch (OutboxOperationException noSuchTenantOrStore) {
+            found = new Search(List.of(), List.of(), List.of(String.valueOf(noSuchTenantOrStore.getMessage())));
+        }
+        if (found.onlyAggregate().isPresent()) {
+            html.redirect(
+                    Query.AGGREGATE.path(),
+                    Templates.query(found.onlyAggregate().get()));
+        } else if (found.onlyEvent().isPresent() && statusWithoutMatch == 200) {
+            html.redirect(Query.EVENT.path(), "id=" + found.onlyEvent().get().id());
+        } else {
+            html.putAll(found);
+            html.put("nothing", found.isEmpty());
+            html.finish(found.isEmpty() ? statusWithoutMatch : 200, Query.SEARCH.path());
         }
     }
 

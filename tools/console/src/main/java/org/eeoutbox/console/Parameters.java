@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -90,6 +91,10 @@ record Parameters(Map<String, String> values) {
         return optional("tenant")
                 .map(tenant -> AggregateKey.ofTenant(tenant, key.channel(), key.type(), key.id()))
                 .orElse(key);
+    }
+
+    AggregateRef aggregateOnAllChannels() {
+        return new AggregateRef(required("aggregateType"), required("aggregateId"), optional("tenant"));
     }
 
     Intent intent() {

@@ -22,6 +22,7 @@ import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
@@ -47,12 +48,18 @@ record Queries(Backend backend) {
 
     record Step(EventInfo event, Optional<UUID> blockedBy) {}
 
-    /** {@code parked} is about the event itself; {@code copies} are the other parked events with the ID in question. */
+    /**
+     * {@code parked} and {@code stackTrace} are about the event itself; {@code copies} are the other parked events with the ID in
+     * question. For a copy, {@code view} describes its original.
+     */
     record Details(
             EventInfo event,
             Optional<EventDetails.Block> block,
             Optional<ParkedEvent> parked,
-            List<ParkedEvent> copies) {}
+            List<ParkedEvent> copies,
+            Optional<String> stackTrace,
+            Optional<EventView> view,
+            List<String> notes) {}
 
     record Consumers(
             List<ConsumerInfo> inbox,
@@ -72,6 +79,8 @@ record Queries(Backend backend) {
             case EVENTS -> find(in.criteria(in.state()), in);
             case SCHEDULED -> find(in.criteria(EventState.WAITING).scheduled(), in);
             case EVENT -> details(in);
+            case SEARCH -> Search.run(backend, in);
+            case AGGREGATE -> AggregateReport.of(backend.inspection.aggregate(in.aggregateOnAllChannels(), in.limit()));
             case TIMELINE -> timeline(in);
             case CONSUMERS -> consumers();
             case AUDIT ->
@@ -121,14 +130,27 @@ record Queries(Backend backend) {
                 .or(() -> parked.stream()
                         .findFirst()
                         .flatMap(copy -> backend.operations.show(copy.event().id())))
-                .orElseThrow(() -> HttpError.noEvent(in.id()));
+                .orElseThrow(() -> HttpError.noEvent(in.required("id").strip()));
         Predicate<ParkedEvent> shown =
                 copy -> copy.event().id().equals(details.event().id());
+        Search found = describe(details.event().id());
         return new Details(
                 details.event(),
                 details.block(),
                 parked.stream().filter(shown).findAny(),
-                parked.stream().filter(shown.negate()).toList());
+                parked.stream().filter(shown.negate()).toList(),
+                backend.operations.stackTrace(details.event().id()),
+                found.events().stream().findFirst(),
+                found.notes());
+    }
+
+    /** The event's page is needed for a repair, so it opens even if this larger query fails. */
+    private Search describe(UUID event) {
+        try {
+            return Search.run(backend, new Parameters(Map.of("id", event.toString())));
+        } catch (OutboxStoreException e) {
+            return new Search(List.of(), List.of(), List.of(HttpError.of(e).detail));
+        }
     }
 
     private History timeline(Parameters in) {

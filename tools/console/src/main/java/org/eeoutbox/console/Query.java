@@ -7,9 +7,11 @@ enum Query implements Route {
     OVERVIEW("Overview", ""),
     QUARANTINE("Quarantine", ""),
     EVENTS("Events", "state " + FILTERS + " limit cursor"),
-    SCHEDULED("Scheduled", AGGREGATE + " type limit cursor"),
+    SCHEDULED("Scheduled", Route.AGGREGATE + " type limit cursor"),
     EVENT("Event", "id"),
-    TIMELINE("Timeline", AGGREGATE + " limit cursor"),
+    SEARCH("Search", "id tenant"),
+    AGGREGATE("Aggregate", "aggregateType aggregateId tenant limit"),
+    TIMELINE("Timeline", Route.AGGREGATE + " limit cursor"),
     CONSUMERS("Consumers", ""),
     AUDIT("Audit log", "id limit cursor");
 

@@ -14,22 +14,27 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
- * {@code text.encoded} in a URL, {@code aggregate.query}, {@code event.plainId}, {@code name.label}, {@code state.text},
- * and {@code event.failed} and {@code value.is-x} as conditions.
+ * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
+ * {@code name.label}, {@code state.text}, and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Set<ConsumerView.State> REPROCESSABLE =
+            Set.of(ConsumerView.State.PROCESSED, ConsumerView.State.DISCARDED, ConsumerView.State.UNKNOWN);
     private static final Map<String, Template> COMPILED = new ConcurrentHashMap<>();
     private static final Mustache.Compiler COMPILER = Mustache.compiler()
             .nullValue("")
@@ -50,7 +55,7 @@ final class Templates {
         return Resources.text("templates/" + name + ".mustache");
     }
 
-    private static String format(Object value) {
+    static String format(Object value) {
         if (value instanceof Instant time) {
             return TIME.format(time);
         } else if (value instanceof Count count) {
@@ -79,6 +84,11 @@ final class Templates {
                 + encode(key.id());
     }
 
+    static String query(AggregateRef aggregate) {
+        return "aggregateType=" + encode(aggregate.type()) + "&aggregateId=" + encode(aggregate.id())
+                + aggregate.tenant().map(tenant -> "&tenant=" + encode(tenant)).orElse("");
+    }
+
     /** Turns {@code aggregateId} into "Aggregate ID". */
     private static String label(String name) {
         String words =
@@ -99,6 +109,12 @@ final class Templates {
                 return (value, key) -> ((IncomingStatus.State) value).text();
             } else if (context instanceof AggregateKey && name.equals("query")) {
                 return (value, key) -> query((AggregateKey) value);
+            } else if (context instanceof AggregateKey && name.equals("onAllChannels")) {
+                return (value, key) -> AggregateRef.of(((AggregateKey) value).type(), ((AggregateKey) value).id());
+            } else if (context instanceof AggregateRef && name.equals("query")) {
+                return (value, key) -> query((AggregateRef) value);
+            } else if (context instanceof ConsumerView && name.equals("mayReprocess")) {
+                return (value, key) -> REPROCESSABLE.contains(((ConsumerView) value).state());
             } else if (context instanceof EventInfo && name.equals("failed")) {
                 return (value, key) -> ((EventInfo) value).hasFailed();
             } else if (context instanceof EventInfo && name.equals("plainId")) {

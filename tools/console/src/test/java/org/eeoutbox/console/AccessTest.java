@@ -47,6 +47,8 @@ class AccessTest extends EmbeddedConsole {
     void actingNeedsTheOperatorRole(Action action) {
         if (action == Action.RESUME) {
             TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
+        } else if (action == Action.REPROCESS) {
+            TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
         }
         assertThat(statuses(client -> client.get(url(action)))).containsExactly(401, 403, 403, 403, 200);
         assertThat(TABLES.audited()).isEmpty();

@@ -44,8 +44,12 @@ abstract class EmbeddedConsole {
     /** Parameters with which a route finds the blocked aggregate. */
     static Parameters valid(Route route) {
         Map<String, String> values = new HashMap<>();
-        Route.names("channel aggregateType aggregateId type reason").forEach(name -> values.put(name, Tables.MARKUP));
-        values.put("id", (route == Action.ERASE_EVENT ? Tables.PUBLISHED : Tables.POISON).toString());
+        Route.names("channel aggregateType aggregateId type consumer reason")
+                .forEach(name -> values.put(name, Tables.MARKUP));
+        values.put(
+                "id",
+                (route == Action.ERASE_EVENT || route == Action.REPROCESS ? Tables.PUBLISHED : Tables.POISON)
+                        .toString());
         values.put("from", "2020-01-01");
         values.put("payload", JsonText.write(List.of(Tables.MARKUP)));
         values.put("includeUnpublished", "true");

@@ -121,8 +121,10 @@ class KafkaParkingIT {
             place("ann", "600");
 
             awaitInvoices("ann", "100", "200", "300", "400", "600");
-            browser.activate("Check the timeline");
-            assertThat(browser.text(".timeline")).contains("published").doesNotContain("quarantined");
+            browser.activate("Check the aggregate");
+            assertThat(browser.text(".summary"))
+                    .contains("billing", "5 processed")
+                    .doesNotContain("quarantined");
         }
     }
 

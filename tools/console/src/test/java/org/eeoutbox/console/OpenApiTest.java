@@ -7,6 +7,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.console.Client.Reply;
 import org.eeoutbox.internal.relay.StalledConsumer;
@@ -60,6 +61,18 @@ class OpenApiTest extends EmbeddedConsole {
         TABLES.park("orders@billing", "a-1");
         assertResponse("/paths/~1event/get/responses/200", VIEWER.get("api/event?id=a-1"));
         assertResponse("/paths/~1consumers/get/responses/200", VIEWER.get("api/consumers"));
+    }
+
+    @Test
+    void describesConsumersWithTheirFailuresAndRequests() {
+        AggregatePagesTest.parkOrder42();
+        OPERATOR.api("reprocess", Map.of("id", Tables.PUBLISHED.toString(), "consumer", "shipping", "reason", "r"));
+        Reply aggregate = VIEWER.get("api/aggregate?aggregateType=order&aggregateId=42");
+
+        assertThat(aggregate.body()).contains("\"stackTrace\"", "\"reprocessing\":{\"name\"");
+        assertResponse("/paths/~1aggregate/get/responses/200", aggregate);
+        assertResponse("/paths/~1search/get/responses/200", VIEWER.get("api/search?id=42"));
+        assertResponse("/paths/~1event/get/responses/200", VIEWER.get("api/event?id=" + Tables.POISON));
     }
 
     @Test

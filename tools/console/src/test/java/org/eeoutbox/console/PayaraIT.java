@@ -69,6 +69,9 @@ class PayaraIT extends ServerContract {
         browser.activate("Show events");
         browser.check("events");
         browser.activate("order 4711");
+        assertThat(browser.text("main")).contains("must not be negative", "blocked by an earlier event");
+        browser.check("aggregate");
+        browser.activate("payments");
         assertThat(browser.text(".timeline")).contains("blocked by #2");
         browser.check("timeline");
         browser.activate("Event #2");

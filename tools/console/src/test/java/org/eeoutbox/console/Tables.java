@@ -37,7 +37,7 @@ final class Tables {
     }
 
     void reset() {
-        Route.names("event waiting quarantine published blocked audit channel shard inbox")
+        Route.names("event waiting quarantine published blocked audit channel shard inbox consumer")
                 .forEach(table -> sql("DELETE FROM outbox_" + table));
         sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", MARKUP);
         sql("INSERT INTO outbox_shard (channel, shard) VALUES (?, 0)", MARKUP);
@@ -55,6 +55,17 @@ final class Tables {
         insert("published", PUBLISHED, "sequence, published_at", "1, NOW()");
         quarantine(POISON, "2");
         insert("waiting", SUCCESSOR, "sequence, reason", "3, 'blocked'");
+    }
+
+    /** Lets a running consumer of a local channel have an event's key. */
+    void processed(String channel, String consumer, UUID event) {
+        sql("MERGE INTO outbox_channel (channel, shards) KEY (channel) VALUES (?, 1)", channel);
+        sql("MERGE INTO outbox_shard (channel, shard) KEY (channel, shard) VALUES (?, 0)", channel);
+        sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES (?, ?)", consumer, event.toString());
+        sql(
+                "INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at) VALUES (?, ?, TRUE, NOW())",
+                channel,
+                consumer);
     }
 
     /** Turns the blocked aggregate's events into parked ones. */
