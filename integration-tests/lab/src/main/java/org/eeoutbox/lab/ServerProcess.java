@@ -27,6 +27,11 @@ public final class ServerProcess implements AutoCloseable {
         return log;
     }
 
+    /** The ID of the process that was started, which is the JVM's if the start script ends with {@code exec}. */
+    public long pid() {
+        return command.process().pid();
+    }
+
     @Override
     public void close() {
         command.close();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LibertyIT extends ServerContract {
 
-    private static final String SECURITY = """
+    static final String SECURITY = """
     <featureManager><feature>appSecurity-5.0</feature></featureManager>
     <basicRegistry>
       <user name="olga" password="%s"/>

@@ -9,6 +9,9 @@ import org.eeoutbox.console.billing.Billing;
 import org.eeoutbox.console.billing.OrderPlaced;
 import org.eeoutbox.console.billing.Orders;
 import org.eeoutbox.console.billing.Refunds;
+import org.eeoutbox.console.incident.Checkout;
+import org.eeoutbox.console.incident.Order;
+import org.eeoutbox.console.incident.Shipping;
 import org.eeoutbox.console.shop.FormLogin;
 import org.eeoutbox.console.shop.Ledger;
 import org.eeoutbox.console.shop.Login;
@@ -28,6 +31,15 @@ final class ShopWar {
     static final String WITH_RELAY = "(outbox-(api|jpa|hibernate|ejb-relay)|uuid-creator)-.*";
 
     private static final String WITHOUT_RELAY = "(outbox-(api|jpa)|uuid-creator)-.*";
+
+    private static final String OWN_DATA_SOURCE = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="shop">
+                <jta-data-source>jdbc/shop</jta-data-source>
+                <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+              </persistence-unit>
+            </persistence>
+            """;
 
     private ShopWar() {}
 
@@ -68,16 +80,36 @@ final class ShopWar {
                 outbox.consumer.orders.on-failure=quarantine
                 outbox.inbox.billing.order=reject
                 """.formatted(Client.PASSWORD, bootstrapServers))
-                .withResource("META-INF/persistence.xml", """
-                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-                          <persistence-unit name="shop">
-                            <jta-data-source>jdbc/shop</jta-data-source>
-                            <mapping-file>META-INF/outbox-orm.xml</mapping-file>
-                          </persistence-unit>
-                        </persistence>
-                        """);
+                .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
         for (Class<?> type :
                 List.of(Shop.class, Login.class, Orders.class, OrderPlaced.class, Billing.class, Refunds.class)) {
+            war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Has two consumers that park, each on a local channel and behind Kafka. Uses existing tables in jdbc/shop. */
+    static Path withTwoConsumers(Path directory, String bootstrapServers) throws IOException {
+        War war = base(directory.resolve("shop.war"), ".*", """
+                console.password=%s
+                kafka.bootstrap.servers=%s
+                outbox.schema=validate
+                outbox.attempts.max=2
+                outbox.attempts.min-delay=10ms
+                mp.messaging.outgoing.web-orders-out.connector=outbox-kafka
+                mp.messaging.outgoing.web-orders-out.topic=web-orders
+                mp.messaging.incoming.web-orders.connector=outbox-kafka
+                outbox.consumer.orders.on-failure=park
+                outbox.consumer.web-orders.on-failure=park
+                """.formatted(Client.PASSWORD, bootstrapServers))
+                .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
+        for (Class<?> type : List.of(
+                Shop.class,
+                Login.class,
+                Checkout.class,
+                Order.class,
+                org.eeoutbox.console.incident.Billing.class,
+                Shipping.class)) {
             war.withClass(type);
         }
         return war.path();
@@ -111,13 +143,24 @@ final class ShopWar {
 
     /** Logs in the server's own users, and uses nothing of Jakarta Security. */
     static Path withRealmLogin(Path directory) throws IOException {
-        return base(directory.resolve("realm.war"), WITHOUT_RELAY, "outbox.relay=off")
-                .withFile("WEB-INF/web.xml", """
+        return withRealmLogin(base(directory.resolve("realm.war"), WITHOUT_RELAY, "outbox.relay=off"));
+    }
+
+    /** The shop with its relay, and the login that the manual gives for Open Liberty. */
+    static Path securedByRealm(Path directory) throws IOException {
+        War war = base(directory.resolve("shop.war"), WITH_RELAY, "");
+        for (Class<?> type : List.of(Shop.class, Payments.class, PaymentReceived.class, Ledger.class)) {
+            war.withClass(type);
+        }
+        return withRealmLogin(war);
+    }
+
+    private static Path withRealmLogin(War war) throws IOException {
+        return war.withFile("WEB-INF/web.xml", """
     <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
       <login-config><auth-method>BASIC</auth-method></login-config>
     </web-app>
-    """)
-                .path();
+    """).path();
     }
 
     private static War base(Path path, String libraries, String config) throws IOException {
