@@ -83,6 +83,26 @@ class RunbookIT {
         assertThat(run(OPERATOR, "doctor", 1)).contains("orders");
     }
 
+    /** The console's IncidentIT has the same incident with real consumers. */
+    @Test
+    @DisplayName("What happened to order 42?")
+    void anAggregateIsFoundAndOneConsumerIsAskedAgain() throws SQLException {
+        UUID processed = shop.fire("42", "{}");
+        shop.fire("42", "{}");
+        shop.drain();
+        database.sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', '" + processed + "');"
+                + " INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " VALUES ('orders', 'billing', TRUE, now())");
+        placeholders.put("ID", processed);
+
+        assertThat(run("inspect")).containsSubsequence("#2", "billing: unknown", "#1", "billing: processed");
+        run("reprocess");
+        assertThat(database.sql("SELECT channel FROM outbox_waiting")).isEmpty();
+        run("reprocess");
+        assertThat(database.sql("SELECT channel FROM outbox_waiting")).containsExactly("orders@billing");
+        assertThat(run("inspect")).contains("billing, reprocessing", "OPS-19");
+    }
+
     @Test
     @DisplayName("Backlog")
     void aForgottenPauseIsFoundAndEnded() throws SQLException {

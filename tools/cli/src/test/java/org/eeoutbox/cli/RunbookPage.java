@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The runbook's commands: everything in a code block, and every code span of more than one word. */
+/** The runbook's commands: everything in a code block other than output, and every code span of more than one word. */
 final class RunbookPage {
 
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ ");
@@ -40,6 +40,9 @@ final class RunbookPage {
     private static Stream<String> commands(MatchResult code) {
         if (code.group(3) != null) {
             return Stream.of(code.group(3)).filter(span -> words(span).count() > 1);
+        }
+        if (code.group(1).equals("text")) {
+            return Stream.empty();
         }
         return code.group(1).equals("sql")
                 ? STATEMENT_END.splitAsStream(code.group(2))
