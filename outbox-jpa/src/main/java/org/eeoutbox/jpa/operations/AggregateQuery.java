@@ -91,9 +91,9 @@ final class AggregateQuery {
         // In the order in which rows move, so that one that moves on meanwhile is not missed.
         for (Place place : Place.values()) {
             if (read(place, where(place), newest) == newest) {
-                cut = true;
-                read(place, where(place).and("NOT " + SeenRow.IS_COPY), newest);
-                read(place, where(place).and(SeenRow.IS_COPY), newest * COPIES_PER_EVENT);
+                int copies = newest * COPIES_PER_EVENT;
+                cut |= read(place, where(place).and("NOT " + SeenRow.IS_COPY), newest) == newest;
+                cut |= read(place, where(place).and(SeenRow.IS_COPY), copies) == copies;
             }
         }
         List<SeenAction> actions = SeenAction.read(

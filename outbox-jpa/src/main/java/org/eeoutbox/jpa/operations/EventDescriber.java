@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.InboxEvidence.Absent;
 import org.eeoutbox.jpa.operations.InboxEvidence.Doubtful;
 import org.eeoutbox.jpa.operations.InboxEvidence.Finding;
@@ -78,7 +79,7 @@ final class EventDescriber {
     }
 
     private static ReceivedEvent keyOf(UUID request) {
-        return ReceivedEvent.of("reprocess:" + request);
+        return ReceivedEvent.of(ReprocessRequest.inboxKey(request));
     }
 
     private Set<String> consumers(List<EventFacts> events) throws SQLException {

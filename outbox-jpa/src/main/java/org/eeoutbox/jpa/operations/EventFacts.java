@@ -32,11 +32,18 @@ final class EventFacts {
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final String id;
+    private final String key;
     private final List<SeenRow> rows = new ArrayList<>();
     private final List<SeenAction> actions = new ArrayList<>();
 
     EventFacts(String id) {
+        this(id, id);
+    }
+
+    /** An event whose key in the inbox is known. */
+    EventFacts(String id, String key) {
         this.id = id;
+        this.key = key;
     }
 
     static Optional<UUID> uuid(String text) {
@@ -216,7 +223,7 @@ final class EventFacts {
         boolean onlyCopyId = actions.stream()
                 .anyMatch(action ->
                         action.isAboutCopy() && action.entry().eventId().equals(uuid(id)));
-        return onlyCopyId || id.isBlank() ? Optional.empty() : Optional.of(ReceivedEvent.of(id));
+        return onlyCopyId || id.isBlank() ? Optional.empty() : Optional.of(ReceivedEvent.of(key));
     }
 
     EventView.State state() {

@@ -41,7 +41,7 @@ record EventSearch(Lookup lookup) {
         aggregates.removeIf(aggregate -> !belongs(aggregate, tenant));
         if (aggregates.isEmpty()) {
             InboxEvidence inbox = new InboxEvidence(lookup, tenant, List.of(ReceivedEvent.of(id)));
-            if (known && !inbox.isKeyedByTenant()) {
+            if (known && !inbox.hasMarkers()) {
                 return List.of(); // It is another tenant's.
             }
             Map<String, Instant> keys = inbox.firstUses(id);
@@ -50,7 +50,9 @@ record EventSearch(Lookup lookup) {
             }
             aggregates.removeIf(aggregate -> !belongs(aggregate, tenant));
             if (aggregates.isEmpty() && !keys.isEmpty()) {
-                List<EventFacts> received = List.of(new EventFacts(id));
+                List<EventFacts> received = inbox.keysPerSource(id).stream()
+                        .map(key -> new EventFacts(id, key))
+                        .toList();
                 return new EventDescriber(lookup, Optional.empty(), tenant, received).describe(received);
             }
         }

@@ -33,8 +33,7 @@ final class InboxEvidence {
     static final String KEYS = "outbox_inbox";
     static final String MARKERS = "outbox_inbox_sequence";
 
-    /** The markers and the sequences came with this schema version. */
-    static final int MARKERS_VERSION = 2;
+    private static final int MAX_SOURCES = 20;
 
     /** What the inbox says about one event and one consumer. */
     sealed interface Finding {}
@@ -68,7 +67,7 @@ final class InboxEvidence {
         }
         candidates = ids.isEmpty() ? List.of() : lookup.consumers();
         readKeys(candidates, ids);
-        if (!keys.isEmpty() && lookup.hasVersion(MARKERS_VERSION)) {
+        if (!keys.isEmpty()) {
             readMarkers();
         }
         if (tenant.isPresent()) {
@@ -143,9 +142,26 @@ final class InboxEvidence {
         return at == null ? new Absent() : new Processed(at);
     }
 
-    /** Whether tenants may have used any of the ids for different events. */
-    boolean isKeyedByTenant() {
+    /** Whether producers or tenants may have used any of the ids for different events. */
+    boolean hasMarkers() {
         return !markers.isEmpty();
+    }
+
+    /** The keys of the events with this id, one for each producer that has used it. They follow the bare key in the index. */
+    Set<String> keysPerSource(String id) throws SQLException {
+        Set<String> found = new TreeSet<>();
+        for (String consumer : firstUses(id).keySet()) {
+            if (markers.contains(new Marker(BY_SOURCE, new Key(consumer, id)))) {
+                String query = "SELECT event_id FROM " + KEYS + " WHERE consumer = ? AND event_id > ? ORDER BY event_id"
+                        + lookup.sql().syntax().limit(MAX_SOURCES);
+                lookup.sql().strings(query, consumer, id).stream()
+                        .filter(key -> key.startsWith(id + '@'))
+                        .forEach(found::add);
+            } else {
+                found.add(id);
+            }
+        }
+        return found;
     }
 
     /** When each consumer stored the first key of any event with this id. */

@@ -13,6 +13,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Waiting;
@@ -131,12 +132,12 @@ record SeenRow(EventInfo info, Map<String, String> headers, Optional<UUID> heldA
 
     /** Whether it is an operator's request to process an event again. */
     boolean isRequest() {
-        return headers.containsKey("outbox.reprocess");
+        return ReprocessRequest.isMarked(headers);
     }
 
     /** Whether a copy only keeps its aggregate's order, since its consumer has no method for the event. */
     boolean isPlaceholder() {
-        return !headers.containsKey("outbox.method")
+        return !headers.containsKey(ParkingChannel.METHOD)
                 && (headers.containsKey("outbox.taken-by") || headers.containsKey("outbox.unknown-to"));
     }
 }

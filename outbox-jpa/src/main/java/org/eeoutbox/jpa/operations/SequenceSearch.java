@@ -33,9 +33,7 @@ record SequenceSearch(Lookup lookup) {
     /** Markers have no type, and retention's rules no consumer, so neither is among the combinations. */
     private List<Seen> find(String storedId) throws SQLException {
         String table = InboxEvidence.MARKERS;
-        List<List<String>> combinations = lookup.hasVersion(InboxEvidence.MARKERS_VERSION)
-                ? lookup.read(table, () -> combinations(table))
-                : List.of();
+        List<List<String>> combinations = lookup.read(table, () -> combinations(table));
         if (combinations.isEmpty()) {
             return List.of();
         }

@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -10,6 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.jpa.store.ConsumerTable;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,9 +20,6 @@ import org.jspecify.annotations.NullMarked;
 final class Subscriptions {
 
     private static final String TABLE = "outbox_consumer";
-
-    /** Relays renew their rows more often than this. */
-    private static final Duration RENEWAL = Duration.ofMinutes(30);
 
     private record Registered(String channel, String consumer, boolean idempotent, Instant seenAt) {}
 
@@ -58,7 +55,7 @@ final class Subscriptions {
                 .toList();
         known.forEach(each -> consumers.remove(each.consumer()));
         known.stream()
-                .filter(each -> each.seenAt().plus(RENEWAL).isAfter(time))
+                .filter(each -> each.seenAt().plus(ConsumerTable.VALIDITY).isAfter(time))
                 .forEach(each -> consumers.add(each.consumer()));
         return consumers;
     }

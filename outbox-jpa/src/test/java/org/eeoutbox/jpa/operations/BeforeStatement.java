@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Lets a test act between two statements of a transaction, or watch their results. */
 final class BeforeStatement {
@@ -41,6 +42,22 @@ final class BeforeStatement {
                     }
                 }
                 return call(result, method, arguments);
+            });
+        });
+    }
+
+    /** Runs the action on each connection just before it commits. */
+    static DataSource atCommit(DataSource source, ThrowingConsumer<Connection> action) {
+        return proxy(DataSource.class, (pool, open, credentials) -> {
+            Object result = call(source, open, credentials);
+            if (!(result instanceof Connection real)) {
+                return result;
+            }
+            return proxy(Connection.class, (connection, method, arguments) -> {
+                if (method.getName().equals("commit")) {
+                    action.accept(real);
+                }
+                return call(real, method, arguments);
             });
         });
     }

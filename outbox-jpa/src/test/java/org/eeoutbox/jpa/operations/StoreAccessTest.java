@@ -15,6 +15,8 @@ import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -71,6 +73,38 @@ class StoreAccessTest {
         assertThat(beans.polled).containsOnly("acme");
         assertThat(left(shared)).containsExactly("42", "small/42");
         assertThat(shared.rows("SELECT id FROM outbox_audit")).isEmpty();
+    }
+
+    @Test
+    void aViewerFindsAnAggregateInItsTenantsStore() {
+        beans.roles = Set.of("viewer");
+        beans.retired = Set.of("acme");
+        beans.tenant = Optional.of("small");
+        OutboxInspection inspection = beans.inspection;
+        AggregateRef ofAcme = AggregateRef.ofTenant("acme", "order", "42");
+
+        assertThat(inspection.search("42", Optional.of("acme")).aggregates()).containsExactly(ofAcme);
+        assertThat(inspection.search("acme/42", Optional.empty()).aggregates()).hasSize(1);
+        assertThat(inspection.search("42", Optional.empty()).aggregates())
+                .containsExactly(AggregateRef.ofTenant("small", "order", "42"));
+        assertThat(inspection.store("default").search("42", Optional.of("acme")).aggregates())
+                .isEmpty();
+        assertThat(inspection.aggregate(ofAcme, 10).events()).hasSize(1);
+        assertThat(inspection.aggregate(ofAcme, 10).notes())
+                .singleElement()
+                .asString()
+                .contains("retired");
+        AggregateView current = inspection.aggregate(AggregateRef.of("order", "42"), 10);
+        assertThat(current.events())
+                .extracting(event -> event.stored().orElseThrow().aggregate().id())
+                .containsExactly("small/42");
+        assertThat(current.notes()).isEmpty();
+
+        beans.roles = Set.of();
+        assertThat(catchThrowable(() -> inspection.aggregate(ofAcme, 10)))
+                .isInstanceOf(OutboxRoleRequiredException.class);
+        assertThat(catchThrowable(() -> inspection.search("42", Optional.empty())))
+                .isInstanceOf(OutboxRoleRequiredException.class);
     }
 
     @Test

@@ -23,6 +23,7 @@ final class TenantBeans extends OperatorContext implements Stores, Tenants {
     final OutboxInspection inspection = new GuardedInspection(new StoreAccess(this, this, Optional.empty()));
     volatile Optional<String> tenant = Optional.empty();
 
+    volatile Set<String> retired = Set.of();
     final List<String> polled = new CopyOnWriteArrayList<>();
     volatile Set<String> roles = Set.of("operator", "viewer");
 
@@ -94,6 +95,11 @@ final class TenantBeans extends OperatorContext implements Stores, Tenants {
     @Override
     public boolean exists(String name) {
         return name.equals("small") || databases.containsKey(name);
+    }
+
+    @Override
+    public boolean isRetired(String name) {
+        return retired.contains(name);
     }
 
     @Override

@@ -1,0 +1,36 @@
+package org.eeoutbox.jpa.operations;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.eeoutbox.jpa.DatabaseServer;
+import org.eeoutbox.jpa.MySqlServer;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.junit.jupiter.api.AutoClose;
+
+class MySqlAggregateViewIT extends ServerAggregateViewContract {
+
+    @AutoClose
+    private static final MySqlServer SERVER = MySqlServer.start();
+
+    @Override
+    DatabaseServer server() {
+        return SERVER;
+    }
+
+    @Override
+    String newId() {
+        return "UUID_TO_BIN(UUID())";
+    }
+
+    @Override
+    String analyze(String tables) {
+        return "ANALYZE TABLE " + tables;
+    }
+
+    @Override
+    long rowsRead(Connection connection) throws SQLException {
+        return Sql.verbatim(connection).list(row -> row.getLong(2), "SHOW SESSION STATUS LIKE 'Handler_read%'").stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+}
