@@ -106,10 +106,11 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         copy.ifPresent(row ->
                 field(CONSUMER, "copy", row.id() + " on " + row.aggregate().channel()));
         consumer.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", id.toString()));
-        consumer.failure()
-                .ifPresent(failure ->
-                        failure(failure, copy.map(EventInfo::hasFailed).orElse(true)));
-        trace(consumer.stackTrace());
+        // Without a copy, the error is the event's own, which has been printed.
+        if (copy.isPresent()) {
+            consumer.failure().ifPresent(failure -> failure(failure, copy.get().hasFailed()));
+            trace(consumer.stackTrace());
+        }
     }
 
     private void failure(EventInfo.Failure failure, boolean isError) {

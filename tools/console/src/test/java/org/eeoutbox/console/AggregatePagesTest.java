@@ -160,6 +160,16 @@ class AggregatePagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void anErrorWithoutAParkedCopyIsShownOnce() {
+        TABLES.sql("UPDATE outbox_quarantine SET error = 'shop.Ledger.book: no', stack_trace = 'at the ledger'");
+
+        Reply page = VIEWER.get(url(Query.AGGREGATE));
+
+        assertThat(states(page)).contains("shop.Ledger.book quarantined");
+        assertThat(page.html().select("pre").eachText()).containsExactly("shop.Ledger.book: no", "at the ledger");
+    }
+
+    @Test
     void aCutListLeadsToTheWholeOne() {
         Reply page = VIEWER.get(url(Query.AGGREGATE) + "&limit=1");
         assertThat(page.html().select("[data-event]")).hasSizeLessThan(3);
