@@ -3,6 +3,7 @@ package org.eeoutbox.relay.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
@@ -82,11 +83,31 @@ class FailuresTest {
         assertThat(failed.error()).contains("23505").doesNotContain("s3cret");
     }
 
+    @Test
+    void aBrokersNackGivesTheStoreItsStackTrace() {
+        Failures failures = failures((event, cause) -> Trouble.EVENT);
+        Throwable nack = new IllegalStateException("refused", new SQLException("too large"));
+
+        assertThat(List.of(failures.attempt(new Row(event), nack, false), failures.later(new Row(event), nack, 1)))
+                .extracting(failed -> ((Row) failed.claimed()).trace())
+                .allSatisfy(trace -> assertThat(trace)
+                        .contains("(FailuresTest.java:", "Caused by: java.sql.SQLException: too large"));
+    }
+
     private static Failures failures(FailureClassifier classifier) {
         return new Failures(classifier, RelayFixture.CONFIG, new Backoff(1, 1, () -> 0));
     }
 
-    private record Row(OutboxEvent event) implements Claimed {
+    private record Row(OutboxEvent event, String trace) implements Claimed {
+        Row(OutboxEvent event) {
+            this(event, "");
+        }
+
+        @Override
+        public Claimed withStackTrace(String stackTrace) {
+            return new Row(event, stackTrace);
+        }
+
         @Override
         public int attempts() {
             return 0;

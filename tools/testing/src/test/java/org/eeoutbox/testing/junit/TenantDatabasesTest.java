@@ -13,10 +13,15 @@ import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.internal.TenantDatabase;
 import org.eeoutbox.testing.junit.TenantShop.Books;
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +115,21 @@ class TenantDatabasesTest {
                 .flatMap(number ->
                         Stream.of(paid("acme-" + number % 6, "n" + number, 1), paid("globex", "n" + number, 1)))
                 .toList();
+    }
+
+    @Test
+    void anEventIsReprocessedInItsTenantsDatabase() {
+        outbox.runAs("acme", () -> books.place("42", "anvil"));
+        awaitInAcme("SELECT aggregateid FROM outbox_published", "acme/42");
+        awaitInAcme("SELECT consumer FROM outbox_consumer WHERE channel = 'orders'", "orders");
+        UUID id =
+                UUID.fromString(acme.strings("SELECT id FROM outbox_published").get(0));
+        Schema tables = new Schema(acme.source(), Schema.Mode.VALIDATE, TableNames.DEFAULT);
+
+        new OperationsDatabase(acme.source(), tables).as("olga").reprocess(id, "orders", Intent.because("OPS-19"));
+
+        awaitInAcme(EFFECTS, "acme:anvil", "acme:anvil");
+        assertThat(Effects.all()).isEmpty();
     }
 
     @Test
