@@ -39,10 +39,10 @@ public final class StaticInserts implements HibernateInserts {
     }
 
     @Override
-    public void withBatchSize(Object session, int size, Runnable work) {
+    public void withoutBatching(Object session, Runnable work) {
         SharedSessionContractImplementor hibernate = (SharedSessionContractImplementor) session;
         Integer own = hibernate.getJdbcBatchSize();
-        hibernate.setJdbcBatchSize(size);
+        hibernate.setJdbcBatchSize(1);
         try {
             work.run();
         } finally {

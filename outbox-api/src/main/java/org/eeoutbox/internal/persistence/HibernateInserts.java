@@ -26,11 +26,10 @@ public interface HibernateInserts {
     void replace(Object session, Class<?> entity, String sql) throws ReflectiveOperationException;
 
     /**
-     * Runs some work with another JDBC batch size, and restores the session's own.
+     * Runs some work without JDBC batches, and restores the session's batch size.
      *
      * @param session the session that the work flushes
-     * @param size 1 for no batching
      * @param work what to run
      */
-    void withBatchSize(Object session, int size, Runnable work);
+    void withoutBatching(Object session, Runnable work);
 }

@@ -55,8 +55,8 @@ final class EntityCapture {
                 && mapping.canPersist(transaction);
     }
 
-    boolean drawsSequences(EntityManager em, int events) {
-        return prepare(em).drawsSequences(events);
+    boolean drawsSequences(EntityManager em) {
+        return prepare(em).drawsSequences();
     }
 
     void persist(EntityManager em, List<PendingEvent> events, Function<PendingEvent, @Nullable Long> sequences) {

@@ -64,7 +64,7 @@ final class EventWriter {
     void persist(EntityManager em, List<PendingEvent> events) {
         EntityCapture entities = this.entities.orElse(null);
         if (entities != null && entities.accepts(em, verbatim, events)) {
-            boolean insertsDraw = isOneSequence(events) && entities.drawsSequences(em, events.size());
+            boolean insertsDraw = isOneSequence(events) && entities.drawsSequences(em);
             explainConflict(() -> entities.persist(
                     em, events, insertsDraw ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
         } else {

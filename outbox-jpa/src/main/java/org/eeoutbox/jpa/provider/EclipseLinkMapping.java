@@ -55,7 +55,7 @@ final class EclipseLinkMapping {
         }
 
         @Override
-        public boolean drawsSequences(int events) {
+        public boolean drawsSequences() {
             return draws;
         }
     }

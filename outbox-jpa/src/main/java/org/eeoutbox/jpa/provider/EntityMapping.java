@@ -14,10 +14,10 @@ public interface EntityMapping {
     boolean canPersist(CallerSql transaction);
 
     /**
-     * Whether so many entities of one aggregate should be persisted with the sequence {@link
+     * Whether the entities of one aggregate should be persisted with the sequence {@link
      * org.eeoutbox.jpa.dialect.CaptureDialect#DRAW}, so that their own INSERTs draw it.
      */
-    default boolean drawsSequences(int events) {
+    default boolean drawsSequences() {
         return false;
     }
 

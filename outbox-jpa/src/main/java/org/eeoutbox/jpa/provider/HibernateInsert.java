@@ -50,19 +50,18 @@ record HibernateInsert(HibernateInserts hibernate, InsertText insert) implements
         return insert.isCurrent();
     }
 
-    /**
-     * The driver quotes the parameters of a failed batch, and Hibernate logs them. So a batch gets its sequences
-     * beforehand, and never waits for a counter's lock.
-     */
     @Override
-    public boolean drawsSequences(int events) {
-        return events == 1;
+    public boolean drawsSequences() {
+        return true;
     }
 
-    /** Hibernate keeps the order of one entity's rows, so they share a flush and a JDBC batch. One row is never batched. */
+    /**
+     * Hibernate keeps the order of one entity's rows, so they share a flush. They share no JDBC batch, because the driver
+     * quotes the headers and the payload of a failed batch, and Hibernate logs them.
+     */
     @Override
     public void persist(EntityManager em, List<EventRow> rows) {
-        hibernate.withBatchSize(em.getDelegate(), rows.size(), () -> {
+        hibernate.withoutBatching(em.getDelegate(), () -> {
             rows.forEach(em::persist);
             em.flush();
         });

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.eeoutbox.jpa.capture.GenerationContract.event;
 import static org.eeoutbox.jpa.capture.GenerationContract.message;
 
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.assertj.core.util.Throwables;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
@@ -152,6 +154,24 @@ class PostgreSqlEntityWritersIT {
                     .hasMessageContaining("Retry the whole transaction")
                     .cause()
                     .hasMessageNotContaining("confidential");
+        }
+    }
+
+    @Test
+    void aFailedInsertOnHibernateQuotesNoEvent() {
+        PendingEvent[] events = Stream.generate(() -> event(message("a").header("note", "confidential")))
+                .limit(3)
+                .toArray(PendingEvent[]::new);
+        try (JpaApplication application = application(Provider.HIBERNATE)) {
+            application.commit(event(message("a")));
+
+            Throwable failure = catchThrowable(() -> application.transaction(em -> {
+                TransactionSql.early(em).update("ALTER TABLE outbox_event RENAME payload TO gone");
+                application.capture(em, events);
+            }));
+
+            assertThat(failure).hasStackTraceContaining("does not exist");
+            assertThat(Throwables.getStackTrace(failure)).doesNotContain("confidential");
         }
     }
 

@@ -45,7 +45,7 @@ class PostgreSqlRoundTripsIT {
     /** A letter for each event names its aggregate; '-' is an unordered event. */
     private static final List<String> TRANSACTIONS = List.of("a", "-", "aa", "aaa", "aaaa", "aaaaa", "ba-");
 
-    private static final String ON_HIBERNATE = "a=1 -=1 aa=2 aaa=2 aaaa=2 aaaaa=2 ba-=2";
+    private static final String ONE_PER_ENTITY = "a=1 -=1 aa=2 aaa=3 aaaa=4 aaaaa=2 ba-=4";
 
     private static final Map<String, String> DEFAULTS = Map.of(
             "eclipselink.jdbc.batch-writing", "None",
@@ -106,12 +106,12 @@ class PostgreSqlRoundTripsIT {
 
     @Test
     void eclipseLinkTakesOneForEachEntity() throws SQLException {
-        assertThat(roundTrips(Provider.ECLIPSELINK, Map.of(), "")).isEqualTo("a=1 -=1 aa=2 aaa=3 aaaa=4 aaaaa=2 ba-=4");
+        assertThat(roundTrips(Provider.ECLIPSELINK, Map.of(), "")).isEqualTo(ONE_PER_ENTITY);
     }
 
     @Test
-    void hibernateTakesOneForOneEventAndTwoForMore() throws SQLException {
-        assertThat(roundTrips(Provider.HIBERNATE, Map.of(), "")).isEqualTo(ON_HIBERNATE);
+    void hibernateTakesOneForEachEntity() throws SQLException {
+        assertThat(roundTrips(Provider.HIBERNATE, Map.of(), "")).isEqualTo(ONE_PER_ENTITY);
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class PostgreSqlRoundTripsIT {
         "hibernate.session_factory.statement_inspector, org.eeoutbox.jpa.capture.PostgreSqlRoundTripsIT$Commenting, ''"
     })
     void settingsOfHibernateAndTheDriverChangeNothing(String key, String value, String driver) throws SQLException {
-        assertThat(roundTrips(Provider.HIBERNATE, Map.of(key, value), driver)).isEqualTo(ON_HIBERNATE);
+        assertThat(roundTrips(Provider.HIBERNATE, Map.of(key, value), driver)).isEqualTo(ONE_PER_ENTITY);
     }
 
     @Test
@@ -146,7 +146,7 @@ class PostgreSqlRoundTripsIT {
         try (JpaApplication application =
                 new JpaApplication(provider.start(oneConnection(driver), all), schema, EntityCapture.Mode.ENTITY)) {
             // The driver looks up the counter's columns once per connection, when Hibernate asks for their types.
-            commit(application, "aa");
+            commit(application, "ba");
             int without = commit(application, "");
             for (String events : TRANSACTIONS) {
                 int persisted = application.persisted();
