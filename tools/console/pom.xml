@@ -62,6 +62,12 @@
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-lab</artifactId>
       <scope>test</scope>
     </dependency>

@@ -73,6 +73,28 @@ final class Browser implements AutoCloseable {
         press(Keys.SPACE);
     }
 
+    /** Opens or closes the first disclosure with this summary. */
+    void expand(String summary) {
+        tabTo("innerText", summary);
+        press(Keys.ENTER);
+    }
+
+    /** Evaluates an expression that yields an array. */
+    List<String> strings(String expression, Object... arguments) {
+        return ((List<?>) driver.executeScript("return " + expression, arguments))
+                .stream().map(String::valueOf).toList();
+    }
+
+    /** The texts of the badges that have the colour of success. */
+    List<String> greenTexts() {
+        return strings("""
+                [...document.querySelectorAll('.badge')].filter(badge => {
+                  const style = getComputedStyle(badge);
+                  return style.getPropertyValue('--tone') === style.getPropertyValue('--ok');
+                }).map(badge => badge.innerText)
+                """);
+    }
+
     private void tabTo(String property, String value) {
         for (int tabs = 0; !holds("document.activeElement[arguments[0]] === arguments[1]", property, value); tabs++) {
             assertThat(tabs)
@@ -102,9 +124,8 @@ final class Browser implements AutoCloseable {
     }
 
     private void check(String name, int width, String scheme) throws IOException {
-        driver.executeCdpCommand(
-                "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", 780, "deviceScaleFactor", 1, "mobile", false));
+        resize(width, 780);
+        resize(width, ((Number) driver.executeScript("return document.documentElement.scrollHeight")).intValue());
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
@@ -118,6 +139,12 @@ final class Browser implements AutoCloseable {
         assertThat(holds("document.documentElement.scrollWidth <= innerWidth"))
                 .as("%s fits %s px", name, width)
                 .isTrue();
+    }
+
+    private void resize(int width, int height) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     @Override
