@@ -137,11 +137,15 @@ final class Reprocess {
                 + ".");
     }
 
+    /** A topic's incoming channel need not have the outgoing one's name. The inbox's key then shows who got the event. */
     private ServedConsumer consumerOf(EventInfo source, List<ServedConsumer> consumers) throws Refusal {
         String channel = source.aggregate().channel();
         return consumers.stream()
                 .filter(each -> channel.equals(each.channel()) || channel.equals(channelOf(each)))
                 .findFirst()
+                .or(() -> consumers.stream()
+                        .filter(only -> consumers.size() == 1 && only.idempotent() && !isCopy(source))
+                        .findFirst())
                 .orElseThrow(() -> new Refusal("Event " + id + " is on the channel '" + channel
                         + "', and the consumer '" + name + "' reads "
                         + consumers.stream().map(ServedConsumer::channel).toList() + "."));
@@ -150,6 +154,9 @@ final class Reprocess {
     /** The locks keep other requests and erasures away, so the row is read again under them. */
     private Decision request(EventInfo source, ServedConsumer consumer, EventInfo given) throws SQLException, Refusal {
         String channel = channelOf(consumer);
+        if (!isCopy(source)) {
+            session.lockAgainstOperators(source.aggregate().channel());
+        }
         session.lockAgainstOperators(consumer.channel());
         session.lockAgainstOperators(channel);
         Optional<OutboxEvent> found = History.find(sql, source.id(), source.since());
