@@ -97,7 +97,7 @@ public final class HistoryBenchmark {
         }
     }
 
-    private static double medianMillis(HistoryTables tables, Predicate<HistoryTables> read, int calls) {
+    static double medianMillis(HistoryTables tables, Predicate<HistoryTables> read, int calls) {
         List<Double> millis = new ArrayList<>();
         for (int call = 0; call < calls; call++) {
             long start = System.nanoTime();
@@ -109,7 +109,7 @@ public final class HistoryBenchmark {
         return Spread.median(millis);
     }
 
-    private static void print(String format, Object... values) {
+    static void print(String format, Object... values) {
         System.out.printf(Locale.ROOT, format + "%n", values);
     }
 

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
@@ -118,6 +119,43 @@ final class HistoryTables implements AutoCloseable {
         }
         sql.execute("VACUUM ANALYZE outbox_published");
         addPending(1_000, 1_000);
+        sql.execute("CHECKPOINT");
+    }
+
+    /**
+     * Adds what the two consumers billing and shipping leave of that history. Each has the keys of the newer half, so the inbox has
+     * as many rows as the history. Every tenth aggregate also has a quarantined copy of its last event, with an audit entry.
+     */
+    void fillConsumers() throws SQLException {
+        int aggregates = history / EVENTS_PER_AGGREGATE;
+        store.open(Set.of("orders@billing", "orders@shipping"));
+        sql.execute("TRUNCATE outbox_event");
+        String last = "outbox_published e WHERE sequence = " + EVENTS_PER_AGGREGATE;
+        for (String consumer : List.of("billing", "shipping")) {
+            sql.update("INSERT INTO outbox_consumer VALUES ('orders', ?, TRUE, CURRENT_TIMESTAMP)", consumer);
+            sql.update(
+                    "INSERT INTO outbox_inbox SELECT ?, CAST(id AS text), published_at FROM outbox_published"
+                            + " WHERE position > ? ORDER BY position",
+                    consumer,
+                    history / 2);
+            sql.update(
+                    "INSERT INTO outbox_inbox_sequence SELECT ?, '/shop#orders', 'order', aggregateid, sequence, NULL,"
+                            + " CURRENT_DATE FROM " + last,
+                    consumer);
+        }
+        sql.execute("INSERT INTO outbox_quarantine (" + COLUMNS
+                + ", headers, quarantined_at, attempts, error_kind, error)"
+                + " SELECT 'orders@billing', shard, position + " + aggregates + ", gen_random_uuid(), aggregatetype,"
+                + " aggregateid, type, 1, 1, content_type, payload, occurred_at, '{\"ce.id\":\"' || id || '\"}',"
+                + " published_at, 5, 'Failure', 'No price' FROM " + last + " AND position % 10 = 0");
+        sql.execute("DELETE FROM outbox_inbox WHERE consumer = 'billing' AND event_id IN"
+                + " (SELECT CAST(headers AS json) ->> 'ce.id' FROM outbox_quarantine)");
+        sql.execute(
+                "INSERT INTO outbox_audit (id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id)"
+                        + " SELECT id, quarantined_at, 'alice', 'repair', 'OPS-17', channel, aggregatetype, aggregateid, id"
+                        + " FROM outbox_quarantine");
+        sql.execute(
+                "VACUUM ANALYZE outbox_event, outbox_inbox, outbox_inbox_sequence, outbox_quarantine, outbox_audit");
         sql.execute("CHECKPOINT");
     }
 
