@@ -90,6 +90,8 @@ c_decl {
 #define BATCH_COUNTS        30 /* on-failure applies to the first event of a batch that fails */
 #define BATCH_TWICE         31 /* a batch's keys are compared with the inbox, but not with each other */
 #define BATCH_NO_HOLD       32 /* a batch is formed although the aggregate has parked events */
+#define QUEUE_READ_EARLY    33 /* a claim reads the queue in an earlier snapshot than its rows */
+#define QUEUE_NOT_FORGOTTEN 34 /* it still takes the queue for empty after it has parked an event */
 
 /* The settings of a run. */
 byte mutant;     /* 0: the design as it is */
@@ -129,6 +131,8 @@ typedef Node {
 	byte size;     /* how many records, from 'at' on, its batch has or its ack covers beyond the first */
 	byte singly;   /* a batch has failed, and the records before this one are delivered one at a time */
 	bool verdict;  /* the copy that it is about to park gets a RecordedFailure */
+	byte clear;    /* the rows that its claim has read together with an empty queue, and has yet to deliver */
+	bool sawEmpty; /* of a mutant: the queue was empty at some earlier time */
 	byte nacked;   /* a record, from 1, whose nack the connector has not completed */
 };
 Node node[2];
@@ -313,7 +317,7 @@ inline hold(n)
 	findRedelivery(ME.at);
 	findCopy(ME.at);
 	if
-	:: queued == 0 || mutant == NO_HOLD -> ME.phase = CALL
+	:: queued == 0 || (ME.clear & BIT(MINE)) || mutant == NO_HOLD -> ME.phase = CALL
 	:: else ->
 		if
 		:: p && mutant != LATE_HELD ->
@@ -383,6 +387,7 @@ inline giveUp(n)
 	if
 	:: onFailure == QUARANTINE -> /* Hold.parkFailed */
 		ME.phase = PARK;
+		if :: mutant != QUEUE_NOT_FORGOTTEN -> ME.clear = 0 :: else fi;
 		if :: MAY_MISS(MINE) && mutant != FAILED_NOT_EXPECTED -> MISS(MINE) :: else fi;
 		if :: mutant == ACK_BEFORE_PARK && n == owner -> acked = ME.at + 1 :: else fi
 	:: onFailure == SKIP ->
@@ -455,7 +460,9 @@ inline abortBatch(n)
 #define MAY_FETCH (ME.phase == IDLE && (ME.nacked == 0 || mutant == NACK_NOT_AWAITED))
 #define NEXT (competing -> arrivals : ME.next)
 #define READS (!isLocal && (n == owner || competing))
-#define FIRST_ROW ((rows & 2) -> 1 : ((rows & 4) -> 2 : ((rows & 8) -> 3 : 4)))
+/* A claim delivers what it has read, even a row that a former owner has settled since. */
+#define CLAIMED (rows | ME.clear)
+#define FIRST_ROW ((CLAIMED & 2) -> 1 : ((CLAIMED & 4) -> 2 : ((CLAIMED & 8) -> 3 : 4)))
 
 proctype Node_(byte n)
 {
@@ -469,10 +476,18 @@ end:
 		record[arrivals] = m; receive(n, arrivals); ME.next = (competing -> 0 : arrivals) }
 	PRODUCE(1) PRODUCE(2) PRODUCE(3) PRODUCE(4) PRODUCE(5)
 
+	/* QueueColumns, EmptyQueues: one answer serves a whole claim. Without this step, each event asks for itself. */
+	:: d_step { isLocal && n == owner && ME.phase == IDLE && rows != 0 && ME.clear == 0 && (queued == 0 || ME.sawEmpty) ->
+		printf("node %d claims the rows, and finds the queue empty\n", n);
+		ME.clear = rows; ME.sawEmpty = false }
+	:: d_step { mutant == QUEUE_READ_EARLY && n == owner && ME.phase == IDLE && rows != 0 && queued == 0 && !ME.sawEmpty &&
+			ME.clear == 0 && node[1 - n].phase != IDLE ->
+		ME.sawEmpty = true }
+
 	/* LocalClaim.send: the relay sends an aggregate's first row. Another deployment settles its own. */
-	:: d_step { isLocal && n == owner && ME.phase == IDLE && rows != 0 ->
+	:: d_step { isLocal && n == owner && ME.phase == IDLE && CLAIMED != 0 && !ME.sawEmpty ->
 		if
-		:: FIRST_ROW == other -> rows = rows & ~BIT(other); excused = excused | BIT(other)
+		:: FIRST_ROW == other -> rows = rows & ~BIT(other); ME.clear = ME.clear & ~BIT(other); excused = excused | BIT(other)
 		:: else -> p = FIRST_ROW - 1; arrivals = (p > arrivals -> p : arrivals); receive(n, p)
 		fi }
 
@@ -497,7 +512,8 @@ end:
 	:: d_step { ME.phase == BATCH && failures > 0 -> failures--; abortBatch(n) }
 
 	/* A local delivery ends without an ack or a nack if its row is no longer there. */
-	:: d_step { ME.phase == HOLD -> if :: HAS_ROW || mutant == CALL_WITHOUT_ROW -> hold(n) :: else -> idle(n) fi }
+	:: d_step { ME.phase == HOLD ->
+		if :: HAS_ROW || (ME.clear & BIT(MINE)) || mutant == CALL_WITHOUT_ROW -> hold(n) :: else -> idle(n) fi }
 	:: d_step { ME.phase == PARK -> if :: HAS_ROW || mutant == COPY_WITHOUT_ROW -> park(n) :: else -> idle(n) fi }
 
 	/* Caller.call: the call ends. */
@@ -529,7 +545,7 @@ end:
 	/* AckWindow, or the relay's settlement. The broker ignores a former owner. */
 	:: d_step { ME.phase == ACK ->
 		if
-		:: isLocal -> for (b : 0 .. ME.size) { rows = rows & ~BIT(MEMBER) }
+		:: isLocal -> for (b : 0 .. ME.size) { rows = rows & ~BIT(MEMBER); ME.clear = ME.clear & ~BIT(MEMBER) }
 		:: !isLocal && n == owner && !competing && ME.nacked == 0 && LAST >= acked -> acked = LAST + 1
 		:: else
 		fi;
@@ -548,13 +564,13 @@ end:
 #define TAKE_OVER(index) \
 	:: d_step { handovers > 0 && n != owner && MAY_FETCH && index >= recreated && index <= acked -> \
 		handovers--; printf("node %d takes over at record %d\n", n, index); \
-		node[owner].former = !isLocal; ME.former = false; ME.next = index; owner = n }
+		node[owner].former = !isLocal; ME.former = false; ME.next = index; ME.clear = 0; owner = n }
 	TAKE_OVER(0) TAKE_OVER(1) TAKE_OVER(2) TAKE_OVER(3) TAKE_OVER(4)
 
 	/* The former owner notices, or it has been killed. */
 	:: d_step { n != owner && !competing && (ME.former || ME.phase != IDLE) ->
 		printf("node %d stops\n", n);
-		ME.former = false; ME.next = 0; ME.nacked = 0; idle(n) }
+		ME.clear = 0; ME.former = false; ME.next = 0; ME.nacked = 0; idle(n) }
 
 	:: d_step { recreations > 0 && n == owner && ME.phase == IDLE && ME.next == arrivals && arrivals > 0 ->
 		recreations--; recreated = arrivals; printf("the topic is recreated\n") }
@@ -663,8 +679,12 @@ inline discard(c)
 	leaveOut(c)
 }
 
+/* An operation takes the shard's lock, so the claims have ended. */
+#define END_CLAIMS node[0].clear = 0; node[1].clear = 0
+
 inline eraseRows()
 {
+	END_CLAIMS;
 	printf("operator: the aggregate's own rows are erased\n");
 	gone = gone | rows; removed = removed | rows; excused = excused | rows; rows = 0
 }
@@ -692,7 +712,7 @@ end:
 	:: d_step { operations > 0 && place[c] == SKIPPED -> \
 		operations--; place[c] = REPLAYED; printf("operator: the copy of message %d is replayed\n", MESSAGE(c)) } \
 	:: d_step { operations > 0 && (rows & BIT(c)) -> \
-		operations--; printf("operator: row %d is discarded\n", c); \
+		operations--; END_CLAIMS; printf("operator: row %d is discarded\n", c); \
 		rows = rows & ~BIT(c); gone = gone | BIT(c); removed = removed | BIT(c); excused = excused | BIT(c) }
 	OPERATE(1) OPERATE(2) OPERATE(3) OPERATE(4) OPERATE(5)
 

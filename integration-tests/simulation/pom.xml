@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.simulation</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>SimulationIT, PostgreSqlReprocessIT</it.default>
+    <it.default>SimulationIT, PostgreSqlReprocessIT, RoundTripsIT</it.default>
   </properties>
 
   <dependencyManagement>

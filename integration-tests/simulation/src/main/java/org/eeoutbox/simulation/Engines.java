@@ -22,6 +22,15 @@ record Engines(DeliveryEngine delivery, Relay relay) {
     /** Nodes share an application's beans, but each has its own store, which caches what it has read. */
     static Engines of(
             Instance<Object> beans, DataSource source, WorkerThreads threads, UnaryOperator<Publisher> recording) {
+        return of(beans, source, threads, recording, SPEED);
+    }
+
+    static Engines of(
+            Instance<Object> beans,
+            DataSource source,
+            WorkerThreads threads,
+            UnaryOperator<Publisher> recording,
+            int speed) {
         ChannelExtension channels = beans.select(ChannelExtension.class).get();
         DeliveryEngine delivery = channels.consumers().engine(beans, threads).orElseThrow();
         long origin = System.nanoTime();
@@ -32,7 +41,7 @@ record Engines(DeliveryEngine delivery, Relay relay) {
                 channels.settings().orElseThrow().relay(),
                 new RelayRuntime(
                         threads,
-                        () -> (System.nanoTime() - origin) * SPEED,
+                        () -> (System.nanoTime() - origin) * speed,
                         Math::random,
                         channels.classifier(beans),
                         List.of()));

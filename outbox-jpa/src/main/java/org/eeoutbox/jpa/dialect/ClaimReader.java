@@ -138,12 +138,27 @@ public class ClaimReader {
                         .toArray());
     }
 
-    /** Reads the first events of a shard, never one without its unpublished predecessors. */
-    public <T extends Claimed> Page<T> events(Sql sql, Lock lock, int rows, long bytes, Sql.Mapper<T> mapper)
-            throws SQLException {
-        ShardId shard = lock.shard();
-        List<T> found = sql.list(mapper, query(Source.EVENTS), shard.channel(), shard.shard(), 0L, rows, bytes);
+    /**
+     * Reads the first events of a shard, never one without its unpublished predecessors.
+     *
+     * @param columns further columns of the row {@code e}, each after a comma
+     */
+    public <T extends Claimed> Page<T> events(
+            Sql sql, Lock lock, int rows, long bytes, Where columns, Sql.Mapper<T> mapper) throws SQLException {
+        Where query = eventsFrom(lock.shard(), 0, rows, bytes, columns);
+        List<T> found = sql.list(mapper, query.text(), query.parameters());
         return new Page<>(found, found.size() == rows);
+    }
+
+    /** The query of {@link #events}, from a position on. */
+    protected final Where eventsFrom(ShardId shard, long position, int rows, long bytes, Where columns) {
+        Source events = Source.EVENTS;
+        return new Where(
+                query(new Source(events.table(), events.condition(), events.order(), events.extra() + columns.text())),
+                Stream.concat(
+                                columns.values().stream(),
+                                Stream.of(shard.channel(), shard.shard(), position, rows, bytes))
+                        .toList());
     }
 
     /** Names outbox_event in the FROM clause of a query that must use the claim index, even for a long range. */
@@ -158,7 +173,7 @@ public class ClaimReader {
     public String query(Source source) {
         return "SELECT " + EventColumns.ALL + ", " + source.extra() + " FROM (SELECT f.*, "
                 + source.bytesBefore("OCTET_LENGTH(payload)") + " FROM (SELECT * FROM " + source.table()
-                + source.firstRows() + ") f) b WHERE bytes_before IS NULL OR bytes_before < ? ORDER BY "
+                + source.firstRows() + ") f) e WHERE bytes_before IS NULL OR bytes_before < ? ORDER BY "
                 + source.order();
     }
 }

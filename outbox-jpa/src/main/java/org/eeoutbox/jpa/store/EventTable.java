@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -34,6 +35,7 @@ public final class EventTable {
      * @param ahead whether it was claimed ahead of its turn, far from the head of its shard
      * @param after the event that precedes it in its aggregate and its claim; {@code null} if none does
      * @param stackTrace of the failure that is being settled; {@code null} if it has none
+     * @param queues what its statement has read about parked events; {@code null} if nothing
      */
     record Row(
             OutboxEvent event,
@@ -45,8 +47,9 @@ public final class EventTable {
             Block block,
             boolean ahead,
             UUID after,
-            String stackTrace)
-            implements Claimed {
+            String stackTrace,
+            ClaimedQueues queues)
+            implements Claimed, ClaimedQueues {
 
         /** It has to wait for another event of its aggregate. */
         boolean isHeld() {
@@ -88,7 +91,7 @@ public final class EventTable {
 
         /** The same event after a move; without a reason, to outbox_event. */
         Row withReason(String other) {
-            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace);
+            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace, queues);
         }
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
@@ -103,21 +106,30 @@ public final class EventTable {
                             event.occurredAt(),
                             event.shard(),
                             event.position());
-            return new Row(named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace);
+            return new Row(named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace, queues);
         }
 
         Row asAhead() {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace);
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace, queues);
         }
 
         Row following(UUID predecessor) {
             return new Row(
-                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, predecessor, stackTrace);
+                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, predecessor, stackTrace, queues);
         }
 
         @Override
         public Row withStackTrace(String trace) {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, trace);
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, trace, queues);
+        }
+
+        Row with(ClaimedQueues read) {
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, stackTrace, read);
+        }
+
+        @Override
+        public boolean hadEmptyQueue(String channel) {
+            return queues != null && queues.hadEmptyQueue(channel);
         }
 
         @Override

@@ -26,6 +26,7 @@ final class FairReader {
     private static final int MEAN_ROWS_PER_EVENT = 4;
 
     private final ClaimReader reader;
+    private final QueueColumns queues;
     private final BusyAggregates busy = new BusyAggregates();
     private @Nullable BackwardScan scan;
 
@@ -36,8 +37,9 @@ final class FairReader {
     private long scanStartedAt;
     private long lastSliceAt;
 
-    FairReader(ClaimReader reader) {
+    FairReader(ClaimReader reader, QueueColumns queues) {
         this.reader = reader;
+        this.queues = queues;
     }
 
     /** The head is read last, so that its snapshot has all predecessors that lie below the scan. */
@@ -47,7 +49,14 @@ final class FairReader {
         List<Row> ahead =
                 scan != null && scan.hasReached(head) ? scan.read(sql, rows / 2, bytes / 2, mapper) : List.of();
         long bytesLeft = bytes - bytes(ahead);
-        Page<Row> read = reader.events(sql, lock, rows - ahead.size(), bytesLeft, mapper);
+        QueueColumns.Selection selection = queues.select(sql);
+        Page<Row> read = reader.events(
+                sql,
+                lock,
+                rows - ahead.size(),
+                bytesLeft,
+                selection.columns(),
+                row -> mapper.map(row).with(selection.read(row)));
         Page<Row> page = new Page<>(blocked.applyTo(sql, lock.shard(), read.rows()), read.more());
         if (page.rows().isEmpty() || (!page.more() && bytes(page.rows()) < bytesLeft)) {
             return page;

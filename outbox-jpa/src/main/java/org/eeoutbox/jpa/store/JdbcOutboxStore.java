@@ -55,6 +55,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private final History.Policy policy;
     private final Map<ShardId, BlockedAggregates> blocked;
     private final Map<ShardId, FairReader> backlogs;
+    private final Map<String, QueueColumns> queueColumns;
     private final AtomicReference<ClaimReader> reader;
     private final ScheduledEvents scheduled;
     private final OpenChannels opened;
@@ -81,6 +82,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.policy = policy;
         this.blocked = new ConcurrentHashMap<>();
         this.backlogs = new ConcurrentHashMap<>();
+        this.queueColumns = new ConcurrentHashMap<>();
         this.reader = new AtomicReference<>();
         this.scheduled = new ScheduledEvents();
         this.opened = new OpenChannels(System::nanoTime);
@@ -95,6 +97,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         this.policy = shared.policy;
         this.blocked = shared.blocked;
         this.backlogs = shared.backlogs;
+        this.queueColumns = shared.queueColumns;
         this.reader = shared.reader;
         this.scheduled = shared.scheduled;
         this.opened = shared.opened;
@@ -433,8 +436,10 @@ public final class JdbcOutboxStore implements OutboxStore {
                 more = true;
                 return;
             }
+            QueueColumns queues = queueColumns.computeIfAbsent(shard.channel(), channel -> new QueueColumns());
             // Removed while in use: a failed read discards it, and a thread that has lost its lock does not share it.
-            FairReader backlog = Objects.requireNonNullElseGet(backlogs.remove(shard), () -> new FairReader(reader()));
+            FairReader backlog =
+                    Objects.requireNonNullElseGet(backlogs.remove(shard), () -> new FairReader(reader(), queues));
             ClaimReader.Page<Row> page = backlog.events(sql, lock, blocked, most, mostBytes);
             if (page.more()) {
                 backlogs.put(shard, backlog);

@@ -91,6 +91,7 @@ final class RowReader implements Sql.Mapper<Row> {
                 null,
                 false,
                 null,
+                null,
                 null);
     }
 

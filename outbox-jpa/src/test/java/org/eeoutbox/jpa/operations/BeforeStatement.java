@@ -28,6 +28,16 @@ final class BeforeStatement {
     /** The same with one action for each of the first such statements. */
     static DataSource each(DataSource source, String text, List<Executable> actions) {
         Queue<Executable> remaining = new ConcurrentLinkedQueue<>(actions);
+        return watching(source, text, statement -> {
+            Executable action = remaining.poll();
+            if (action != null) {
+                action.execute();
+            }
+        });
+    }
+
+    /** Shows the watcher each statement that contains the text, before it is prepared. */
+    static DataSource watching(DataSource source, String text, ThrowingConsumer<String> watcher) {
         return proxy(DataSource.class, (pool, open, credentials) -> {
             Object result = call(source, open, credentials);
             if (!(result instanceof Connection)) {
@@ -36,10 +46,7 @@ final class BeforeStatement {
             return proxy(Connection.class, (connection, method, arguments) -> {
                 if (method.getName().equals("prepareStatement")
                         && arguments[0].toString().contains(text)) {
-                    Executable action = remaining.poll();
-                    if (action != null) {
-                        action.execute();
-                    }
+                    watcher.accept(arguments[0].toString());
                 }
                 return call(result, method, arguments);
             });

@@ -34,6 +34,7 @@ import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
@@ -224,7 +225,12 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
         ClaimReader reader = dialect.newClaimReader();
         String read = reader.query(ClaimReader.Source.EVENTS);
         String readSmall = firstStatement(sql -> reader.events(
-                        sql, new ClaimReader.Lock(new ShardId("none", 0), 0, false), 100, 1_000_000, row -> null))
+                        sql,
+                        new ClaimReader.Lock(new ShardId("none", 0), 0, false),
+                        100,
+                        1_000_000,
+                        new Where("", List.of()),
+                        row -> null))
                 .replace("<= ?", "<= 10000");
         String settle = firstStatement(sql ->
                 dialect.moveToHistory(sql, "outbox_event", EventColumns.ALL, dialect.inShard(sql, SHARD, List.of())));

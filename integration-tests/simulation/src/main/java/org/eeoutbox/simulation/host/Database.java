@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
 /** One database with its pool and persistence unit, which its applications share. Thread-safe. */
@@ -22,6 +23,10 @@ public final class Database implements AutoCloseable {
     private final EntityManagerFactory unit;
 
     Database(String url) throws SQLException {
+        this(url, UnaryOperator.identity());
+    }
+
+    Database(String url, UnaryOperator<DataSource> wrapper) throws SQLException {
         pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                 .connectionPoolConfiguration(settings -> settings.maxSize(60)
                         .acquisitionTimeout(Duration.ofSeconds(60))
@@ -33,7 +38,7 @@ public final class Database implements AutoCloseable {
                                 failure -> String.valueOf(failure.getSQLState()).startsWith("08"))
                         .transactionIntegration(new NarayanaTransactionIntegration(Jta.MANAGER, Jta.REGISTRY))
                         .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url))));
-        source = Link.guard(url.startsWith("jdbc:h2:") ? new H2Statements().cache(pool) : pool);
+        source = Link.guard(url.startsWith("jdbc:h2:") ? new H2Statements().cache(pool) : wrapper.apply(pool));
         unit = Persistence.createEntityManagerFactory(
                 "simulation",
                 Map.of(

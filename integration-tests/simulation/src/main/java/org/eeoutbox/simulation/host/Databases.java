@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MySql;
@@ -43,6 +45,11 @@ public final class Databases implements AutoCloseable {
 
     /** Creates a database without tables. */
     public Database create() throws SQLException {
+        return create(UnaryOperator.identity());
+    }
+
+    /** The same, with a wrapper around the pool of a database on a server. */
+    public Database create(UnaryOperator<DataSource> wrapper) throws SQLException {
         String name = "s" + UUID.randomUUID().toString().replace("-", "");
         if (server == null) {
             // A statement that is kept open could otherwise return a result from before a concurrent commit for ever.
@@ -58,7 +65,8 @@ public final class Databases implements AutoCloseable {
         return new Database(
                 server.product() == DatabaseProduct.MYSQL
                         ? url + "&sslMode=DISABLED&allowPublicKeyRetrieval=true"
-                        : url);
+                        : url,
+                wrapper);
     }
 
     @Override

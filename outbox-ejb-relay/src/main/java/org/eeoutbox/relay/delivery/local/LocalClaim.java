@@ -11,8 +11,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Outstanding;
@@ -111,7 +112,7 @@ final class LocalClaim implements Destination.Sends {
         this.sender = sender;
         this.ahead = ahead;
         ahead.removeExpired();
-        EmptyQueues queues = new EmptyQueues(() -> aggregates(chains));
+        EmptyQueues queues = emptyQueues(chains, store);
         for (List<Claimed> chain : chains) {
             Link link = null;
             for (int i = chain.size() - 1; i >= 0; i--) {
@@ -122,13 +123,20 @@ final class LocalClaim implements Destination.Sends {
         }
     }
 
-    private static Set<Aggregate> aggregates(List<List<Claimed>> chains) {
-        return chains.stream()
-                .map(chain -> chain.get(0).event())
-                .filter(event -> event.sequence().isPresent())
-                .map(event -> new Aggregate(
-                        event.message().aggregateType(), event.message().aggregateId()))
-                .collect(Collectors.toSet());
+    private static EmptyQueues emptyQueues(List<List<Claimed>> chains, Tables store) {
+        Map<Aggregate, Claimed> heads = new HashMap<>();
+        for (List<Claimed> chain : chains) {
+            Claimed head = chain.get(0);
+            if (head.event().sequence().isPresent()) {
+                OutboxMessage message = head.event().message();
+                heads.putIfAbsent(new Aggregate(message.aggregateType(), message.aggregateId()), head);
+            }
+        }
+        return new EmptyQueues(
+                heads::keySet,
+                (hold, queue) -> queue.store().is(store)
+                        && heads.get(queue.aggregate()) instanceof ClaimedQueues read
+                        && read.hadEmptyQueue(hold.channel()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
@@ -13,17 +14,27 @@ import org.eeoutbox.relay.delivery.route.Route;
  *
  * <p>The answer holds for the whole claim or batch. An event's earlier ones were either finished before the question, or belong
  * to the same claim or batch. Each of those has then succeeded here, or has been {@linkplain #forget parked here}. Another node
- * can at most park a second copy of one.
+ * can at most park a second copy of one. That is also true of an answer that was read in one snapshot with the claim's events,
+ * which saves the question.
  */
 public final class EmptyQueues {
 
     private record Question(Hold hold, String store) {}
 
+    private record Queue(Question question, Aggregate aggregate) {}
+
     private final Supplier<Set<Aggregate>> aggregates;
+    private final BiPredicate<Hold, Route.Queue> emptyWhenClaimed;
+    private final Set<Queue> forgotten = new HashSet<>();
     private final Map<Question, Set<Aggregate>> known = new HashMap<>();
 
     public EmptyQueues(Supplier<Set<Aggregate>> aggregates) {
+        this(aggregates, (hold, queue) -> false);
+    }
+
+    public EmptyQueues(Supplier<Set<Aggregate>> aggregates, BiPredicate<Hold, Route.Queue> emptyWhenClaimed) {
         this.aggregates = aggregates;
+        this.emptyWhenClaimed = emptyWhenClaimed;
     }
 
     /** Knows of no aggregate. */
@@ -34,6 +45,12 @@ public final class EmptyQueues {
     /** False if it is not known. A question that fails is not asked again. */
     synchronized boolean contains(Hold hold, Route.Queue queue) {
         Question question = new Question(hold, queue.store().name());
+        if (forgotten.contains(new Queue(question, queue.aggregate()))) {
+            return false;
+        }
+        if (emptyWhenClaimed.test(hold, queue)) {
+            return true;
+        }
         Set<Aggregate> empty = known.get(question);
         if (empty == null) {
             empty = new HashSet<>();
@@ -45,9 +62,6 @@ public final class EmptyQueues {
 
     /** One of the aggregate's events may be about to be parked. */
     public synchronized void forget(Hold hold, Route.Queue queue) {
-        Set<Aggregate> empty = known.get(new Question(hold, queue.store().name()));
-        if (empty != null) {
-            empty.remove(queue.aggregate());
-        }
+        forgotten.add(new Queue(new Question(hold, queue.store().name()), queue.aggregate()));
     }
 }

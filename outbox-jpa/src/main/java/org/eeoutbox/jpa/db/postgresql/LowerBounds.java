@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class LowerBounds {
 
     private static final long LOOK_NANOS = 50_000_000;
+
+    /** While the bounds trail by fewer positions than this, raising them saves less than the query of pg_locks costs. */
+    private static final long FEW_POSITIONS = 100;
+
+    private static final long QUIET_PAUSE_NANOS = 1_000_000_000;
     private static final long LONGEST_PAUSE_NANOS = 5_000_000_000L;
 
     /** The most of the time that looks may take: each takes longer the more locks there are in the whole server. */
@@ -71,6 +76,7 @@ final class LowerBounds {
     private @Nullable Writers awaited;
     private long pause = LOOK_NANOS;
     private long nextLookAt;
+    private long lastLookAt;
     private long highest;
     private long complete;
 
@@ -81,9 +87,11 @@ final class LowerBounds {
     /** To be called before a claim: what to ask along with it; {@code null} if that was asked just now. */
     synchronized @Nullable Look look() {
         long now = clock.getAsLong();
-        if (awaited != null && now - nextLookAt < 0) {
+        boolean quiet = highest - complete < FEW_POSITIONS && now - lastLookAt < QUIET_PAUSE_NANOS;
+        if (awaited != null && (quiet || now - nextLookAt < 0)) {
             return null;
         }
+        lastLookAt = now;
         nextLookAt = now + pause;
         return new Look(awaited, highest, now);
     }
@@ -113,6 +121,13 @@ final class LowerBounds {
         long rare = (long) ((clock.getAsLong() - look.at()) / LOOKING);
         pause = Math.max(LOOK_NANOS, Math.min(rare, LONGEST_PAUSE_NANOS));
         nextLookAt = look.at() + pause;
+    }
+
+    /** A claim that does not query the writers still names its server, so that no bound outlives a restart or a failover. */
+    synchronized void connectedTo(String server) {
+        if (awaited != null && !awaited.server().equals(server)) {
+            forget();
+        }
     }
 
     /** The server may have lost its last changes. */

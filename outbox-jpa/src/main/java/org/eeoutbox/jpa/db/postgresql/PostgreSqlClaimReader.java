@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
@@ -121,11 +122,14 @@ final class PostgreSqlClaimReader extends ClaimReader {
     public Optional<Lock> lock(Sql sql, ShardId shard, Duration maxHold) throws SQLException {
         LowerBounds.Look look = bounds.look();
         String query = "SELECT s.blocked, " + hasDue() + ", " + BY_INDEX + idleLimit(maxHold)
-                + ", set_config('synchronous_commit', 'off', true)" + (look == null ? "" : ", " + WRITERS)
+                + ", set_config('synchronous_commit', 'off', true)" + ", "
+                + (look == null ? SERVER + " AS server" : WRITERS)
                 + ACTIVE_SHARD + " FOR UPDATE OF s SKIP LOCKED";
         Sql.Mapper<Lock> mapper = row -> {
             if (look != null) {
                 bounds.looked(look, row.getString("writers"));
+            } else {
+                bounds.connectedTo(row.getString("server"));
             }
             return new Lock(shard, row.getLong(1), row.getBoolean(2));
         };
@@ -133,11 +137,11 @@ final class PostgreSqlClaimReader extends ClaimReader {
     }
 
     @Override
-    public <T extends Claimed> Page<T> events(Sql sql, Lock lock, int rows, long bytes, Sql.Mapper<T> mapper)
-            throws SQLException {
+    public <T extends Claimed> Page<T> events(
+            Sql sql, Lock lock, int rows, long bytes, Where columns, Sql.Mapper<T> mapper) throws SQLException {
         ShardId shard = lock.shard();
         LowerBounds.Bound bound = bounds.of(shard, lock.version());
-        List<T> found = read(sql, shard, bound.from(), rows, bytes, mapper);
+        List<T> found = read(sql, shard, bound.from(), rows, bytes, columns, mapper);
         long first = found.isEmpty() ? 0 : found.get(0).event().position();
         long last = found.isEmpty() ? 0 : found.get(found.size() - 1).event().position();
         bounds.read(bound, first, last);
@@ -145,15 +149,17 @@ final class PostgreSqlClaimReader extends ClaimReader {
     }
 
     private <T extends Claimed> List<T> read(
-            Sql sql, ShardId shard, long from, int rows, long bytes, Sql.Mapper<T> mapper) throws SQLException {
+            Sql sql, ShardId shard, long from, int rows, long bytes, Where columns, Sql.Mapper<T> mapper)
+            throws SQLException {
         long share = bytes / Math.max(1, rows);
         if (share > 0 && !withLargeRows.contains(shard)) {
-            Optional<List<T>> small = SmallRows.read(sql, shard, from, rows, share, mapper);
+            Optional<List<T>> small = SmallRows.read(sql, shard, from, rows, share, columns, mapper);
             if (small.isPresent()) {
                 return small.get();
             }
         }
-        List<T> found = sql.list(mapper, query(Source.EVENTS), shard.channel(), shard.shard(), from, rows, bytes);
+        Where query = eventsFrom(shard, from, rows, bytes, columns);
+        List<T> found = sql.list(mapper, query.text(), query.parameters());
         if (found.stream().anyMatch(row -> row.event().message().payloadSize() > share)) {
             withLargeRows.add(shard);
         } else {

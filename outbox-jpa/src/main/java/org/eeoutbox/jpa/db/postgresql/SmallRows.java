@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.jpa.dialect.ClaimReader.Source;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -20,18 +22,18 @@ final class SmallRows {
 
     private static final String SMALL_PAYLOAD = "CASE WHEN OCTET_LENGTH(payload) <= ? THEN payload END AS payload";
 
-    static final String QUERY = "SELECT "
+    private static final String SELECT = "SELECT "
             + EventColumns.NAMES.stream()
                     .filter(column -> !column.equals("channel") && !column.equals("shard"))
                     .map(column -> column.equals("payload") ? SMALL_PAYLOAD : column)
                     .collect(Collectors.joining(", "))
-            + ", " + Source.EVENTS.extra() + ", OCTET_LENGTH(payload) AS bytes FROM outbox_event"
-            + Source.EVENTS.firstRows();
+            + ", " + Source.EVENTS.extra() + ", OCTET_LENGTH(payload) AS bytes";
 
     private SmallRows() {}
 
     /** The first rows from a position on; empty if a payload has more than {@code share} bytes. */
-    static <T> Optional<List<T>> read(Sql sql, ShardId shard, long from, int rows, long share, Sql.Mapper<T> mapper)
+    static <T> Optional<List<T>> read(
+            Sql sql, ShardId shard, long from, int rows, long share, Where columns, Sql.Mapper<T> mapper)
             throws SQLException {
         List<T> found = new ArrayList<>();
         boolean[] tooLarge = {false};
@@ -41,7 +43,12 @@ final class SmallRows {
                 found.add(mapper.map(row));
             }
         };
-        sql.forEach(handler, QUERY, share, shard.channel(), shard.shard(), from, rows);
+        sql.forEach(
+                handler,
+                SELECT + columns.text() + " FROM outbox_event e" + Source.EVENTS.firstRows(),
+                Stream.of(List.of(share), columns.values(), List.of(shard.channel(), shard.shard(), from, rows))
+                        .flatMap(List::stream)
+                        .toArray());
         return tooLarge[0] ? Optional.empty() : Optional.of(found);
     }
 }

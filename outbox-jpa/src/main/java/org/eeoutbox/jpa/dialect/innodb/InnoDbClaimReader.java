@@ -104,9 +104,9 @@ final class InnoDbClaimReader extends ClaimReader {
      * first position that only a second read finds, and the next claim takes the rest.
      */
     @Override
-    public <T extends Claimed> Page<T> events(Sql sql, Lock lock, int rows, long bytes, Sql.Mapper<T> mapper)
-            throws SQLException {
-        Page<T> page = super.events(sql, lock, rows, bytes, mapper);
+    public <T extends Claimed> Page<T> events(
+            Sql sql, Lock lock, int rows, long bytes, Where columns, Sql.Mapper<T> mapper) throws SQLException {
+        Page<T> page = super.events(sql, lock, rows, bytes, columns, mapper);
         List<Long> read =
                 page.rows().stream().map(row -> row.event().position()).toList();
         if (read.isEmpty()) {

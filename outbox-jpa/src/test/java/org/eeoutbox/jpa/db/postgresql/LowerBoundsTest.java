@@ -84,6 +84,7 @@ class LowerBoundsTest {
         Look look = bounds.look();
         advance(Duration.ofMillis(1));
         bounds.looked(look, "s");
+        bounds.read(bounds.of(SHARD, 0), 1, 500);
         advance(Duration.ofMillis(50));
         Look slow = bounds.look();
         advance(Duration.ofMillis(35));
@@ -95,6 +96,41 @@ class LowerBoundsTest {
         advance(Duration.ofMinutes(1));
         bounds.looked(stalled, "s");
         assertThat(bounds.look()).isNotNull();
+    }
+
+    @Test
+    void twentyEventsASecondQueryTheWritersOnceASecond() {
+        assertThat(looksInTenSeconds(1)).isEqualTo(10);
+        assertThat(from(0)).isGreaterThan(150);
+    }
+
+    @Test
+    void aBacklogQueriesThemTwentyTimesASecond() {
+        assertThat(looksInTenSeconds(500)).isEqualTo(200);
+    }
+
+    private int looksInTenSeconds(int eventsPerClaim) {
+        int looks = 0;
+        for (long claim = 0; claim < 200; claim++) {
+            advance(Duration.ofMillis(50));
+            Look look = bounds.look();
+            if (look != null) {
+                looks++;
+                bounds.looked(look, "s");
+            }
+            bounds.read(bounds.of(SHARD, 0), claim * eventsPerClaim + 1, (claim + 1) * eventsPerClaim);
+        }
+        return looks;
+    }
+
+    @Test
+    void anotherServerEndsAllBoundsBetweenTwoQueriesOfTheWriters() {
+        rise();
+        assertThat(bounds.look()).isNull();
+        bounds.connectedTo("s");
+        assertThat(from(0)).isPositive();
+        bounds.connectedTo("another");
+        assertThat(from(0)).isZero();
     }
 
     @Test

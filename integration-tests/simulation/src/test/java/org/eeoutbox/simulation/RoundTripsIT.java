@@ -1,0 +1,230 @@
+package org.eeoutbox.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.simulation.host.Application;
+import org.eeoutbox.simulation.host.Database;
+import org.eeoutbox.simulation.host.Databases;
+import org.eeoutbox.simulation.host.Proxies;
+import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What one local event sends to PostgreSQL between its commit and that of its effect. Nothing polls meanwhile. */
+class RoundTripsIT {
+
+    @AutoClose
+    private static final Databases POSTGRESQL = new Databases(Databases.Product.POSTGRESQL);
+
+    private static final DriverCalls CALLS = new DriverCalls();
+
+    private Database database;
+    private Application application;
+    private Engines engines;
+
+    @Outboxed(aggregate = "order", type = "order.placed", channel = "orders")
+    public record Placed(@AggregateId String order, String name) {}
+
+    record Billed() {}
+
+    @ApplicationScoped
+    static class Shop {
+
+        @Inject
+        Event<Object> events;
+
+        @Transactional
+        void fire(List<Placed> all) {
+            all.forEach(events::fire);
+        }
+
+        @Incoming("orders")
+        @Idempotent("billing")
+        void bill(Placed event) throws SQLException, NamingException {
+            if (event.name().equals("poison")) {
+                throw new IllegalArgumentException("Cannot bill it");
+            }
+            try (Connection connection =
+                    InitialContext.<DataSource>doLookup("java:app/jdbc/shop").getConnection()) {
+                Sql.verbatim(connection).update("INSERT INTO effect VALUES (?)", event.name());
+            }
+            events.fire(new Billed());
+        }
+
+        void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) Billed billed) {
+            CALLS.endWithCommit();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry", "park"})
+    void anEventTakesSevenRoundTripsToItsEffect(String onFailure) throws SQLException {
+        deploy(onFailure);
+        deliver(new Placed("a", "first"));
+        deliver(new Placed("a", "second"));
+
+        assertThat(deliver(new Placed("a", "third"))).hasSize(7);
+        assertThat(strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
+    }
+
+    @Test
+    void parkedEventsHoldBackTheirSuccessorsAndCostOthersNothing() throws SQLException {
+        deploy("park");
+        deliver(new Placed("a", "first"));
+        deliver(new Placed("a", "second"));
+
+        deliver(new Placed("b", "poison"), new Placed("b", "in the same claim"));
+        deliver(new Placed("b", "in a later claim"));
+        eventually(() -> strings("SELECT id FROM outbox_waiting").size() == 3);
+
+        assertThat(deliver(new Placed("a", "third"))).hasSize(7);
+        assertThat(strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
+    }
+
+    private void deploy(String onFailure) throws SQLException {
+        database = POSTGRESQL.create(CALLS::through);
+        try (Connection connection = database.source().getConnection()) {
+            Sql.verbatim(connection).execute("CREATE TABLE effect (name text)");
+        }
+        application = new Application(
+                database,
+                Map.of(
+                        "outbox.schema", "create",
+                        "outbox.shards", Integer.toString(Settings.SHARDS),
+                        "outbox.attempts.min-delay", "1h",
+                        "outbox.attempts.max-delay", "1h",
+                        "outbox.consumer.orders.on-failure", onFailure),
+                List.of(Placed.class, Shop.class));
+        engines = application.call(
+                () -> Engines.of(application.beans(), database.source(), this::newThread, UnaryOperator.identity(), 1));
+        engines.delivery().start();
+        engines.relay().start();
+    }
+
+    private Thread newThread(Runnable task) {
+        Thread thread = new Thread(task);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(application.loader());
+        return thread;
+    }
+
+    @AfterEach
+    void undeploy() {
+        Duration grace = Duration.ofSeconds(1);
+        engines.delivery().stop(grace, () -> engines.relay().stop(grace));
+        application.close();
+        database.close();
+    }
+
+    /** Commits events of one aggregate, waits until they are settled, and returns the round trips up to the first effect. */
+    private List<String> deliver(Placed... events) throws SQLException {
+        application.call(() -> {
+            application.beans().select(Shop.class).get().fire(List.of(events));
+            return true;
+        });
+        String pending = "SELECT shard FROM outbox_event WHERE channel = 'orders'";
+        List<String> shards = strings(pending);
+        CALLS.begin();
+        shards.stream()
+                .findFirst()
+                .ifPresent(shard -> engines.relay().wake(Set.of(new ShardId("orders", Integer.parseInt(shard)))));
+        eventually(() -> strings(pending).isEmpty());
+        return CALLS.recorded();
+    }
+
+    private List<String> strings(String query) throws SQLException {
+        try (Connection connection = database.source().getConnection()) {
+            return Sql.verbatim(connection).strings(query);
+        }
+    }
+
+    private static void eventually(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(20))
+                .until(condition);
+    }
+
+    /**
+     * Records the calls of the driver that reach the database, apart from the test's own. Each connection counts once, for the
+     * validation by a server's pool, whether or not the relay has kept it from its last claim.
+     */
+    private static final class DriverCalls {
+
+        private final List<String> calls = new ArrayList<>();
+        private final Set<Object> validated = new HashSet<>();
+        private Thread test;
+
+        synchronized void begin() {
+            calls.clear();
+            validated.clear();
+            test = Thread.currentThread();
+        }
+
+        /** The transaction manager commits past the proxies. */
+        synchronized void endWithCommit() {
+            calls.add("commit");
+            test = null;
+        }
+
+        synchronized List<String> recorded() {
+            return List.copyOf(calls);
+        }
+
+        /** A thread's transaction has one connection, however many handles it takes. */
+        private synchronized void add(Connection connection, String call) throws SQLException {
+            if (test != null && test != Thread.currentThread()) {
+                if (validated.add(List.of(Thread.currentThread(), connection.getAutoCommit()))) {
+                    calls.add("validation");
+                }
+                calls.add(call);
+            }
+        }
+
+        DataSource through(DataSource pool) {
+            return Proxies.of(DataSource.class, (method, arguments) -> {
+                Object result = Proxies.forward(pool, method, arguments);
+                return result instanceof Connection connection ? through(connection) : result;
+            });
+        }
+
+        private Connection through(Connection connection) {
+            return Proxies.of(Connection.class, (method, arguments) -> {
+                if (method.getName()
+                        .matches(
+                                "(prepare|create)Statement|commit|rollback|isValid|[gs]et(TransactionIsolation|Schema)|\\w+Savepoint")) {
+                    add(connection, arguments.length == 0 ? method.getName() : String.valueOf(arguments[0]));
+                }
+                return Proxies.forward(connection, method, arguments);
+            });
+        }
+    }
+}
