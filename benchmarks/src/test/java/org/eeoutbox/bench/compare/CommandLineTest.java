@@ -64,9 +64,18 @@ class CommandLineTest {
     }
 
     @Test
-    void onlyStoresAmongTheSubcommandsIsQuick() throws Exception {
+    void mostSubcommandsAreNotQuick() throws Exception {
         assertThat(refusal("scale", "--quick")).contains("an option of stores");
         assertThat(refusal("stores", "--quick", "--millis", "5")).contains("--millis is an option of capture");
+    }
+
+    @Test
+    void aBaselineMustHaveTheLibraries(@TempDir Path directory) throws Exception {
+        Files.createFile(directory.resolve("outbox-api.jar"));
+        assertThat(refusal("ordinary", "--baseline", directory.toString()))
+                .contains("outbox-starter-local", "'" + directory + "'");
+        assertThat(refusal("capture", "--baseline", ".")).contains("an option of ordinary");
+        assertThat(refusal("ordinary", "--tables", "liberty")).contains("payara,wildfly", "'liberty'");
     }
 
     private static String refusal(String... arguments) throws Exception {

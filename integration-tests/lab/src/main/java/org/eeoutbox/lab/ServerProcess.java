@@ -2,6 +2,8 @@ package org.eeoutbox.lab;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** A running application server whose applications are deployed. Closing it kills it. */
@@ -30,6 +32,15 @@ public final class ServerProcess implements AutoCloseable {
     /** The ID of the process that was started, which is the JVM's if the start script ends with {@code exec}. */
     public long pid() {
         return command.process().pid();
+    }
+
+    /** Its start script and what that has started. */
+    public List<Long> pids() {
+        return Stream.concat(
+                        Stream.of(command.process().toHandle()),
+                        command.process().descendants())
+                .map(ProcessHandle::pid)
+                .toList();
     }
 
     @Override

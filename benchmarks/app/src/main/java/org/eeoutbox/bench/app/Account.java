@@ -24,7 +24,7 @@ public class Account {
         return id;
     }
 
-    void credit(long amount) {
+    public void credit(long amount) {
         balance += amount;
     }
 }

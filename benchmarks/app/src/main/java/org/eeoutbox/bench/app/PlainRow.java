@@ -45,7 +45,7 @@ public class PlainRow {
     /** For the provider. */
     protected PlainRow() {}
 
-    PlainRow(UUID id, int shard, String aggregateId, byte[] payload, OffsetDateTime occurredAt) {
+    public PlainRow(UUID id, int shard, String aggregateId, byte[] payload, OffsetDateTime occurredAt) {
         this.id = id;
         this.channel = "outbox";
         this.shard = shard;
