@@ -29,7 +29,10 @@ record CpuTimes(Map<Path, Long> nanos) {
     private static void add(Path thread, Map<Path, Long> nanos) {
         try {
             if (!Files.readString(thread.resolve("comm")).contains("CompilerThre")) {
-                nanos.put(thread, Long.valueOf(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]));
+                nanos.put(
+                        thread,
+                        Long.valueOf(
+                                Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]));
             }
         } catch (IOException ended) {
             // Its time since the last reading is lost.

@@ -58,7 +58,8 @@ final class Ordinary implements Callable<Integer> {
 
     private String measure(String name, Postgres postgres, List<Version> versions) throws SQLException, IOException {
         Run.say("Starting " + name);
-        Path directory = Files.createDirectories(Path.of("benchmarks/target/run", name).toAbsolutePath());
+        Path directory =
+                Files.createDirectories(Path.of("benchmarks/target/run", name).toAbsolutePath());
         List<OrdinaryApplication> applications = new ArrayList<>();
         try {
             for (boolean relay : List.of(false, true)) {

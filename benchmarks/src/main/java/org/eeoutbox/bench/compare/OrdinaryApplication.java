@@ -45,6 +45,7 @@ final class OrdinaryApplication implements AutoCloseable {
     private final RoundTrips proxy;
     private final Connection observer;
     private long fired;
+    private int accounts;
 
     OrdinaryApplication(Postgres postgres, String name, Version version, boolean relay)
             throws SQLException, IOException {
@@ -95,10 +96,12 @@ final class OrdinaryApplication implements AutoCloseable {
                         "META-INF/microprofile-config.properties",
                         "outbox.consumer.parking.on-failure=park\n" + (relay ? "" : "outbox.relay=off\n"));
         if (Files.exists(version.path().resolve(STARTER))) {
-            return war.withLibrariesOf(version.path().resolve(STARTER), jar -> true).path();
+            return war.withLibrariesOf(version.path().resolve(STARTER), jar -> true)
+                    .path();
         }
         try (Stream<Path> files = Files.list(version.path())) {
-            for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+            for (Path jar :
+                    files.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 war.withLibrary(jar);
             }
         }
@@ -108,13 +111,18 @@ final class OrdinaryApplication implements AutoCloseable {
     /** Runs transactions that fire so many events each, and returns their thread's CPU time in microseconds. */
     double run(URI server, String kind, int events, int transactions, int rate) {
         fired += (long) events * transactions;
-        String request = "%s/run?kind=%s&events=%d&transactions=%d&rate=%d".formatted(name, kind, events, transactions, rate);
+        // Single transactions are for counts, so their account must always be in EclipseLink's cache.
+        int first = transactions == 1 ? 0 : accounts;
+        accounts += transactions;
+        String request =
+                "%s/run?kind=%s&events=%d&transactions=%d&rate=%d&first=%d".formatted(name, kind, events, transactions, rate, first);
         return Long.parseLong(Web.get(server.resolve(request))) / 1e3;
     }
 
     /** Fails unless each event so far is settled and has had one effect, or is stored if the relay is off. */
     void awaitEvents() throws SQLException {
-        String query = "SELECT CONCAT((SELECT COUNT(*) FROM effect), ' effects, ', COUNT(*), ' pending') FROM outbox_event";
+        String query =
+                "SELECT CONCAT((SELECT COUNT(*) FROM effect), ' effects, ', COUNT(*), ' pending') FROM outbox_event";
         String expected = (relay ? fired : 0) + " effects, " + (relay ? 0 : fired) + " pending";
         long start = System.nanoTime();
         List<String> found = Sql.verbatim(observer).strings(query);
@@ -129,10 +137,11 @@ final class OrdinaryApplication implements AutoCloseable {
 
     /** The database's processes that serve the application's pool. */
     List<Long> backends() throws SQLException {
-        return Sql.verbatim(observer).list(
-                row -> row.getLong(1),
-                "SELECT pid FROM pg_stat_activity WHERE datname = current_database()"
-                        + " AND backend_type = 'client backend' AND pid <> pg_backend_pid()");
+        return Sql.verbatim(observer)
+                .list(
+                        row -> row.getLong(1),
+                        "SELECT pid FROM pg_stat_activity WHERE datname = current_database()"
+                                + " AND backend_type = 'client backend' AND pid <> pg_backend_pid()");
     }
 
     @Override

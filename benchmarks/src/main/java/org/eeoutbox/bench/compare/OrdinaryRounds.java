@@ -111,7 +111,8 @@ final class OrdinaryRounds {
     }
 
     /** Up to a commit: 0 is the application's, 1 the effect's. The median leaves out the samples that meet a poll. */
-    private double roundTrips(OrdinaryApplication application, String kind, int events, int commit) throws SQLException {
+    private double roundTrips(OrdinaryApplication application, String kind, int events, int commit)
+            throws SQLException {
         List<Double> samples = new ArrayList<>();
         for (int i = 0; i < COUNTS; i++) {
             application.proxy().take();
@@ -141,10 +142,12 @@ final class OrdinaryRounds {
             OrdinaryApplication application = each.application();
             if (each.kind().equals(BY_HAND)) {
                 capture.ratios(each.row(), new Case(application, RETRYING).row(), List.of(THREAD, DATABASE))
-                        .forEach(ratio -> ratios.add(application.label() + ", by hand / one ordered event", "median", ratio));
+                        .forEach(ratio ->
+                                ratios.add(application.label() + ", by hand / one ordered event", "median", ratio));
             }
         }
-        List<OrdinaryApplication> relays = applications.stream().filter(OrdinaryApplication::hasRelay).toList();
+        List<OrdinaryApplication> relays =
+                applications.stream().filter(OrdinaryApplication::hasRelay).toList();
         for (OrdinaryApplication baseline : relays.subList(1, relays.size())) {
             for (String kind : List.of(RETRYING, PARKING)) {
                 String row = new Case(relays.get(0), kind).row();
@@ -160,7 +163,8 @@ final class OrdinaryRounds {
     private void profile(int events) throws SQLException {
         for (OrdinaryApplication each : applications) {
             if (each.hasRelay()) {
-                Map<String, Double> micros = new TreeMap<>(each.database().statistics().micros());
+                Map<String, Double> micros =
+                        new TreeMap<>(each.database().statistics().micros());
                 // These are the benchmark's own.
                 micros.keySet().removeAll(List.of("SELECT FROM pg_stat_activity", "SELECT FROM effect"));
                 micros.values().removeIf(total -> total < events);

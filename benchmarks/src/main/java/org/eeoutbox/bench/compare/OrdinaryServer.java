@@ -36,7 +36,9 @@ record OrdinaryServer(URI uri, List<Long> pids, Runnable stop) implements AutoCl
                 .library(Classpath.jar("org.postgresql.Driver"));
         for (OrdinaryApplication each : applications) {
             String dataSource = "jdbc/" + each.name();
-            builder.jdbcResource(JdbcResource.of(dataSource, postgres).with("URL", each.url()).validating())
+            builder.jdbcResource(JdbcResource.of(dataSource, postgres)
+                            .with("URL", each.url())
+                            .validating())
                     .deploy(each.assemble(directory, dataSource));
         }
         PayaraMicro server = builder.start();
@@ -56,7 +58,8 @@ record OrdinaryServer(URI uri, List<Long> pids, Runnable stop) implements AutoCl
         WildFly builder = WildFly.in(directory).cli(DRIVER.formatted(Classpath.jar("org.postgresql.Driver")));
         for (OrdinaryApplication each : applications) {
             String dataSource = "java:/jdbc/" + each.name();
-            builder.cli(DATA_SOURCE.formatted(each.name(), dataSource, each.url(), postgres.user(), postgres.password()))
+            builder.cli(DATA_SOURCE.formatted(
+                            each.name(), dataSource, each.url(), postgres.user(), postgres.password()))
                     .deploy(each.assemble(directory, dataSource));
         }
         ServerProcess server = builder.start();

@@ -79,7 +79,8 @@ final class Statistics {
     }
 
     /** What a statement changes; of one that changes nothing, what it reads. */
-    static String kind(String query) {
+    static String kind(String statement) {
+        String query = statement.replaceAll("\"?public\"?\\.", "");
         String changes = CHANGE.matcher(query)
                 .results()
                 .map(change -> change.group().replace("\"", ""))

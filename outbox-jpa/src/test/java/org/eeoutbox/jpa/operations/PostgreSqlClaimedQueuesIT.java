@@ -143,8 +143,18 @@ class PostgreSqlClaimedQueuesIT {
         try (Connection connection = ofRelay.getConnection()) {
             connection.setAutoCommit(false);
             schema.dialect().newClaimReader().lock(schema.context().on(connection), SHARD, LIMITS.maxHold());
-            List<String> plan = Sql.verbatim(connection).strings(
-                    "EXPLAIN " + claim.get(), 1_000, BILLING, BILLING, MAILER, MAILER, "orders", SHARD.shard(), 0, 100);
+            List<String> plan = Sql.verbatim(connection)
+                    .strings(
+                            "EXPLAIN " + claim.get(),
+                            1_000,
+                            BILLING,
+                            BILLING,
+                            MAILER,
+                            MAILER,
+                            "orders",
+                            SHARD.shard(),
+                            0,
+                            100);
 
             assertThat(String.join("\n", plan))
                     .contains("outbox_blocked_pk", "outbox_event_parked")

@@ -9,7 +9,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
@@ -28,6 +27,7 @@ public class PacedServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         int events = Integer.parseInt(request.getParameter("events"));
+        int first = Integer.parseInt(request.getParameter("first"));
         int transactions = Integer.parseInt(request.getParameter("transactions"));
         long interval = 1_000_000_000L / Integer.parseInt(request.getParameter("rate"));
         IntConsumer transaction =
@@ -42,7 +42,7 @@ public class PacedServlet extends HttpServlet {
         long start = System.nanoTime();
         for (int i = 1; i <= transactions; i++) {
             long before = threads.getCurrentThreadCpuTime();
-            transaction.accept(ThreadLocalRandom.current().nextInt(ACCOUNTS));
+            transaction.accept((first + i) % ACCOUNTS);
             cpu += threads.getCurrentThreadCpuTime() - before;
             while (System.nanoTime() - start < i * interval) {
                 LockSupport.parkNanos(start + i * interval - System.nanoTime());
