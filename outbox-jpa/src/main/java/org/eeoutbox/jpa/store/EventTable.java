@@ -91,7 +91,8 @@ public final class EventTable {
 
         /** The same event after a move; without a reason, to outbox_event. */
         Row withReason(String other) {
-            return new Row(event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace, queues);
+            return new Row(
+                    event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace, queues);
         }
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
@@ -106,16 +107,28 @@ public final class EventTable {
                             event.occurredAt(),
                             event.shard(),
                             event.position());
-            return new Row(named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace, queues);
+            return new Row(
+                    named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace, queues);
         }
 
         Row asAhead() {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace, queues);
+            return new Row(
+                    event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace, queues);
         }
 
         Row following(UUID predecessor) {
             return new Row(
-                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, predecessor, stackTrace, queues);
+                    event,
+                    aggregate,
+                    attempts,
+                    fault,
+                    reason,
+                    availableAt,
+                    block,
+                    ahead,
+                    predecessor,
+                    stackTrace,
+                    queues);
         }
 
         @Override
@@ -124,7 +137,8 @@ public final class EventTable {
         }
 
         Row with(ClaimedQueues read) {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, stackTrace, read);
+            return new Row(
+                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, stackTrace, read);
         }
 
         @Override
