@@ -93,8 +93,17 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
                     "It was processed at an operator's request.",
                     reprocessing.get().since(),
                     Optional.empty());
+        } else if (conclusion.state() == State.DISCARDED && mayHaveRun(all.only(requests::contains), reprocessing)) {
+            conclusion = Conclusion.unknown("It was discarded, and then delivered at an operator's request. The inbox"
+                    + " has no key, so check its effect before you reprocess it again.");
         }
         return view(conclusion, copies.current(), reprocessing, all.actions());
+    }
+
+    /** The history may no longer have the newest request, and an earlier one may have run before a discarded one. */
+    private static boolean mayHaveRun(Traces requests, Optional<ConsumerView> newest) {
+        return requests.rows().stream().anyMatch(SeenRow::isPublished)
+                || newest.filter(request -> request.state() == State.UNKNOWN).isPresent();
     }
 
     /** A request to reprocess is stored like a copy, and has a key of its own. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.ScheduledEvents;
@@ -86,10 +87,12 @@ final class EventActions {
         Optional<String> origin = new ParkedCopies(session.sql()).originId(event.aggregate(), id);
         transitions.discard(id, event.state());
         Unblocked freed = heldAt ? transitions.skip(event.aggregate(), id) : Unblocked.NONE;
+        // A copy's sequence counts its consumer's parked events, and would be taken for the original's.
+        boolean isCopy = ParkingChannel.parse(event.aggregate().channel()).isPresent();
         return done(
                         row,
                         "Event " + id + " of type " + event.type()
-                                + (event.sequence().isPresent()
+                                + (event.sequence().isPresent() && !isCopy
                                         ? " with sequence " + event.sequence().getAsLong()
                                         : "")
                                 + " is deleted and will not be sent"

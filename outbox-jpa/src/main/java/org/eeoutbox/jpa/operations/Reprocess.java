@@ -242,16 +242,20 @@ final class Reprocess {
             }
         } else if (consumer.idempotent()
                 && !sql.exists("SELECT 1 FROM outbox_inbox WHERE consumer = ? AND event_id = ?", name, id.toString())
-                && !sql.exists(
-                        "SELECT 1 FROM outbox_audit WHERE origin_id = ? AND channel = ? AND action = 'discard'"
-                                + " AND detail NOT LIKE '" + Decision.NOTHING_DONE + "%'",
-                        id.toString(),
-                        channelOf(consumer))) {
+                && !wasDiscarded(consumer)) {
             throw new Refusal("The inbox has no key of event " + id + " for the consumer '" + name + "'. It does not"
                     + " take the type " + source.type()
                     + ", or has not processed the event yet, or the key has expired."
                     + " Without the key, it would not ignore a replay.");
         }
+    }
+
+    private boolean wasDiscarded(ServedConsumer consumer) throws SQLException {
+        return sql.exists(
+                "SELECT 1 FROM outbox_audit WHERE origin_id = ? AND channel = ? AND action = 'discard'"
+                        + " AND detail NOT LIKE '" + Decision.NOTHING_DONE + "%'",
+                id.toString(),
+                channelOf(consumer));
     }
 
     private void requireRoom(Map<String, String> headers) throws Refusal {
@@ -269,6 +273,9 @@ final class Reprocess {
                 + ", so its effect will happen again, possibly after that of later events. "
                 + (consumer.idempotent() ? "" : "It is not @Idempotent, so a crash can repeat the call. ")
                 + (source.id().equals(id) ? "" : "It gets the content of its last copy, " + source.id() + ". ")
+                + (!isCopy(source) && wasDiscarded(consumer)
+                        ? "It gets the event as it was published, without the repairs of its discarded copy. "
+                        : "")
                 + "The request is event " + request + " on " + channelOf(consumer) + ".";
     }
 

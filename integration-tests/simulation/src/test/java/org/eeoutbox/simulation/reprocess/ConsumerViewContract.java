@@ -43,12 +43,14 @@ abstract class ConsumerViewContract extends Deployed {
         assertThat(billing().failure().orElseThrow().error()).contains("no such quantity");
         assertThat(billing().stackTrace().orElseThrow()).contains("Shop$Billing.placed");
 
-        operations.discard(billing().copy().orElseThrow().id(), WHY);
+        assertThat(operations.discard(billing().copy().orElseThrow().id(), WHY).explanation())
+                .as("the copy is this consumer's first, and the event its aggregate's second")
+                .doesNotContain("sequence 1");
         assertThat(billing().state()).isEqualTo(State.DISCARDED);
         assertThat(newEffects()).contains("billing 1", "shipping 2").doesNotContain("billing 2");
 
         Shop.billing = event -> {};
-        assertThat(operations.reprocess(second, "billing", WHY).done()).isTrue();
+        assertThat(operations.reprocess(second, "billing", WHY).explanation()).contains("without the repairs");
         assertThat(newEffects()).containsExactly("billing 2");
         assertThat(billing().state()).isEqualTo(State.PROCESSED);
         assertThat(billing().actions()).extracting(AuditEntry::action).containsExactly("reprocess", "discard");
@@ -85,6 +87,24 @@ abstract class ConsumerViewContract extends Deployed {
 
         database.execute("DELETE FROM outbox_inbox");
         assertThat(billing().state()).isEqualTo(State.UNKNOWN);
+    }
+
+    @Test
+    void aDiscardedEventIsUnknownOnceAConsumerWithoutTheInboxHasReprocessedIt() throws SQLException {
+        deploy(Source.LOCAL, "park");
+        Shop.mailer = event -> {
+            throw new PermanentFailureException("no address");
+        };
+        UUID id = fire(new Placed("42", 1)).get(0);
+        operations.discard(newest().consumers().get(0).copy().orElseThrow().id(), WHY);
+        assertThat(newEffects()).doesNotContain("mailer 1");
+        assertThat(states()).startsWith("Mailer DISCARDED");
+
+        Shop.mailer = event -> {};
+        operations.reprocess(id, "Mailer", WHY);
+
+        assertThat(newEffects()).containsExactly("mailer 1");
+        assertThat(states()).startsWith("Mailer UNKNOWN");
     }
 
     /** The mailer has had its effect, and nothing shows that. */

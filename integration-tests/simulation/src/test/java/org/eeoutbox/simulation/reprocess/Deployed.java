@@ -60,6 +60,7 @@ abstract class Deployed {
         stopNodes();
         application.close();
         Shop.billing = event -> {};
+        Shop.mailer = event -> {};
         Shop.SEEN.clear();
         database.execute("DELETE FROM effect");
         for (String table : List.of(

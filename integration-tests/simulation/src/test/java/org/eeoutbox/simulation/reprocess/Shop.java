@@ -35,6 +35,8 @@ public final class Shop {
     /** Runs in each of billing's calls, after its effect. */
     static volatile Consumer<Placed> billing = event -> {};
 
+    static volatile Consumer<Placed> mailer = event -> {};
+
     /** The attributes and headers of billing's calls. */
     static final List<List<Map<String, String>>> SEEN = new CopyOnWriteArrayList<>();
 
@@ -90,6 +92,7 @@ public final class Shop {
     static class Mailer {
         @Incoming("orders")
         void placed(Placed event) {
+            mailer.accept(event);
             effect("mailer " + event.quantity());
         }
     }
