@@ -114,8 +114,8 @@ final class OrdinaryApplication implements AutoCloseable {
         // Single transactions are for counts, so their account must always be in EclipseLink's cache.
         int first = transactions == 1 ? 0 : accounts;
         accounts += transactions;
-        String request =
-                "%s/run?kind=%s&events=%d&transactions=%d&rate=%d&first=%d".formatted(name, kind, events, transactions, rate, first);
+        String request = "%s/run?kind=%s&events=%d&transactions=%d&rate=%d&first=%d"
+                .formatted(name, kind, events, transactions, rate, first);
         return Long.parseLong(Web.get(server.resolve(request))) / 1e3;
     }
 
