@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,13 +29,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class QueueColumns {
-
-    /** The range and the order rule out outbox_blocked_shard, which seems as cheap while the table is empty. */
-    private static final String IS_EMPTY = "((SELECT 1 FROM outbox_blocked x WHERE held AND channel = ?"
-            + " AND aggregatetype = e.aggregatetype AND aggregateid >= e.aggregateid AND aggregateid <= e.aggregateid"
-            + " ORDER BY aggregateid LIMIT 1) IS NULL AND (SELECT 1 FROM outbox_event x WHERE " + ParkedQueue.BY_INDEX
-            + " AND aggregatetype = e.aggregatetype AND aggregateid = e.aggregateid AND sequence IS NOT NULL"
-            + " LIMIT 1) IS NULL)";
 
     private static final String NAME = "empty_queue_";
 
@@ -52,23 +46,35 @@ final class QueueColumns {
                 channels.add(channel);
             }
         }
-        return new Selection(channels);
+        return new Selection(channels, sql.syntax());
+    }
+
+    /** The range and the order rule out outbox_blocked_shard, which seems as cheap while the table is empty. */
+    private static String isEmpty(Syntax syntax) {
+        return "((SELECT 1 FROM outbox_blocked x WHERE held = " + syntax.literal(true) + " AND channel = ?"
+                + " AND aggregatetype = e.aggregatetype AND aggregateid >= e.aggregateid AND aggregateid <= e.aggregateid"
+                + " ORDER BY aggregateid" + syntax.limit(1) + ") IS NULL AND (SELECT 1 FROM outbox_event x WHERE "
+                + ParkedQueue.BY_INDEX
+                + " AND aggregatetype = e.aggregatetype AND aggregateid = e.aggregateid AND sequence IS NOT NULL"
+                + syntax.limit(1) + ") IS NULL)";
     }
 
     /** The consumers' channels that one statement reads. */
     final class Selection {
 
         private final List<String> channels;
+        private final Syntax syntax;
 
-        private Selection(List<String> channels) {
+        private Selection(List<String> channels, Syntax syntax) {
             this.channels = channels;
+            this.syntax = syntax;
         }
 
         /** What follows the select list, for the row {@code e}. */
         Where columns() {
             return new Where(
                     IntStream.range(0, channels.size())
-                            .mapToObj(i -> ", " + IS_EMPTY + " AS " + NAME + i)
+                            .mapToObj(i -> ", " + isEmpty(syntax) + " AS " + NAME + i)
                             .collect(joining()),
                     channels.stream().flatMap(each -> Stream.of(each, each)).toList());
         }
