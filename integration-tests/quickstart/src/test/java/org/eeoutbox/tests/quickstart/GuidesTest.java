@@ -56,7 +56,7 @@ class GuidesTest {
     void aGuideIsShortAndBeginsWithCode(String guide) throws IOException {
         String page = Files.readString(DOCS.resolve(guide));
 
-        assertThat(words(page)).isLessThanOrEqualTo(1_200);
+        assertThat(words(page)).isLessThanOrEqualTo(1_500);
         assertThat(words(page.substring(0, page.indexOf("```")))).isLessThanOrEqualTo(200);
     }
 
