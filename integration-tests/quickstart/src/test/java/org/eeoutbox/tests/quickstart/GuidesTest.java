@@ -60,6 +60,17 @@ class GuidesTest {
         assertThat(words(page.substring(0, page.indexOf("```")))).isLessThanOrEqualTo(200);
     }
 
+    @Test
+    void theGuidesHaveABlockOfCodeOrOutputPer150Words() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String guide : guides().toList()) {
+            text.append(Files.readString(DOCS.resolve(guide)));
+        }
+        long blocks = Pattern.compile("(?m)^ *```").matcher(text).results().count() / 2;
+
+        assertThat(words(text.toString()) / (double) blocks).isLessThanOrEqualTo(150);
+    }
+
     private static int words(String text) {
         return text.strip().split("\\s+", -1).length;
     }
