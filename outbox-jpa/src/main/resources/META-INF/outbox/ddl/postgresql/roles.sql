@@ -27,8 +27,6 @@ GRANT UPDATE ON outbox_schema TO outbox_relay;
 GRANT SELECT, INSERT, UPDATE ON outbox_shard TO outbox_relay;
 GRANT SELECT, INSERT, DELETE ON outbox_event, outbox_blocked TO outbox_relay;
 GRANT SELECT, INSERT ON outbox_quarantine TO outbox_relay;
-GRANT SELECT, INSERT ON outbox_published TO outbox_relay;
-GRANT SELECT, DELETE ON outbox_published_default TO outbox_relay;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_audit, outbox_inbox TO outbox_relay;
 GRANT SELECT, UPDATE, DELETE ON outbox_aggregate, outbox_inbox_sequence TO outbox_relay;
@@ -49,14 +47,13 @@ GRANT UPDATE ON outbox_channel TO outbox_operator;
 GRANT SELECT, UPDATE ON outbox_shard TO outbox_operator;
 GRANT SELECT, INSERT, DELETE ON outbox_event TO outbox_operator;
 GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting, outbox_quarantine, outbox_blocked TO outbox_operator;
-GRANT SELECT ON outbox_published, outbox_inbox, outbox_inbox_sequence TO outbox_operator;
+GRANT SELECT ON outbox_inbox, outbox_inbox_sequence TO outbox_operator;
 GRANT SELECT, INSERT ON outbox_audit TO outbox_operator;
 
 -- For restart-sequences.
 GRANT UPDATE (applied_at) ON outbox_schema TO outbox_operator;
 
 -- Erases an aggregate's data, also from the audit. Grant it in addition to the operator's role.
-GRANT DELETE ON outbox_published TO outbox_eraser;
 GRANT SELECT, DELETE ON outbox_aggregate TO outbox_eraser;
 GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_eraser;
 GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;
@@ -68,5 +65,37 @@ DO $$ BEGIN
   IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 6) THEN
     GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay;
     GRANT SELECT ON outbox_consumer TO outbox_operator;
+  END IF;
+END $$;
+
+-- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
+-- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
+-- outboxctl doctor checks each GRANT that begins a line, so these are not indented.
+DO $$ BEGIN
+GRANT SELECT, INSERT ON outbox_published TO outbox_relay;
+GRANT SELECT ON outbox_published TO outbox_operator;
+GRANT DELETE ON outbox_published TO outbox_eraser;
+EXCEPTION WHEN insufficient_privilege THEN NULL;
+END $$;
+
+DO $$ BEGIN
+GRANT SELECT, DELETE ON outbox_published_default TO outbox_relay;
+EXCEPTION WHEN insufficient_privilege THEN NULL;
+END $$;
+
+DO $$ DECLARE missing record; BEGIN
+  SELECT grantee, privilege, relation, CAST(relowner AS regrole) AS owner INTO missing
+  FROM (VALUES ('outbox_relay', 'SELECT', 'outbox_published'),
+               ('outbox_relay', 'INSERT', 'outbox_published'),
+               ('outbox_operator', 'SELECT', 'outbox_published'),
+               ('outbox_eraser', 'DELETE', 'outbox_published'),
+               ('outbox_relay', 'SELECT', 'outbox_published_default'),
+               ('outbox_relay', 'DELETE', 'outbox_published_default')) AS needed (grantee, privilege, relation)
+  JOIN pg_class ON oid = to_regclass(relation)
+  WHERE NOT has_table_privilege(to_regrole(grantee), oid, privilege);
+  IF FOUND THEN
+    RAISE insufficient_privilege USING MESSAGE = format(
+      '%s lacks %s on %s, which the user %I does not own. Have an administrator run this, and then run the script again: GRANT %s TO %I',
+      missing.grantee, missing.privilege, missing.relation, current_user, missing.owner, current_user);
   END IF;
 END $$;
