@@ -62,7 +62,7 @@ abstract class InnoDbInboxContract extends InboxContract {
 
     @Test
     void theUpgradeNotesFindPublishedEventsWithoutAKey() throws Exception {
-        String notes = Files.readString(Path.of("../docs/upgrading.md"));
+        String notes = Files.readString(Path.of("../docs/upgrading/release-5.md"));
         int start = notes.indexOf("SELECT p.id, p.aggregatetype");
         try (Connection connection = dataSource().getConnection()) {
             boolean mySql = connection.getMetaData().getDatabaseProductName().equals("MySQL");

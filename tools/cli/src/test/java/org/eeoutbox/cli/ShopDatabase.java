@@ -84,7 +84,11 @@ final class ShopDatabase implements AutoCloseable {
 
     /** Runs SQL as the owner, and returns each row's values separated by spaces. */
     List<String> sql(String sql) throws SQLException {
-        return rows(source(OWNER).getConnection(), sql);
+        return sql(OWNER, sql);
+    }
+
+    List<String> sql(String user, String sql) throws SQLException {
+        return rows(source(user).getConnection(), sql);
     }
 
     private List<String> administer(String sql) throws SQLException {

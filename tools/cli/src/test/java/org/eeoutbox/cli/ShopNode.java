@@ -59,6 +59,14 @@ final class ShopNode {
         return commit(placed(order).json(json));
     }
 
+    UUID schedule(String order) throws SQLException {
+        return commit(placed(order)
+                .json("{}")
+                .unordered()
+                .availableAfter(Duration.ofDays(1))
+                .cancellable());
+    }
+
     UUID fireEncrypted(String order, String keys) throws SQLException {
         byte[] payload = AesGcmProtector.withKeys(keys).protect("{}".getBytes(UTF_8));
         return commit(placed(order).payload(payload).contentType(AesGcmProtector.CONTENT_TYPE));

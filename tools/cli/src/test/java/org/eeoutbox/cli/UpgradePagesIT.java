@@ -1,0 +1,209 @@
+package org.eeoutbox.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.eeoutbox.cli.ShopDatabase.APPLICATION;
+import static org.eeoutbox.cli.ShopDatabase.OPERATOR;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Upgrades release 4's tables and roles. Their owner is no superuser, and no member of the relay's role, to which a
+ * superuser has handed the history over.
+ */
+class UpgradePagesIT {
+
+    private static final String DBA = "dba";
+    private static final Path PAGES = Path.of("../../docs/upgrading");
+    private static final String NEWEST = "release-5.md";
+    private static final Path PREVIOUS_JAR = Path.of("../../compatibility/jars/281f6ca3/outbox-jpa.jar");
+    private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
+
+    private static ShopDatabase database;
+
+    private final Queue<String> blocks = new ArrayDeque<>();
+    private final ShopNode shop = new ShopNode(database.source(APPLICATION));
+
+    @BeforeAll
+    static void start() throws IOException, SQLException {
+        database = new ShopDatabase();
+        database.install("schema", "print");
+        database.sql("CREATE USER dba");
+    }
+
+    @AfterAll
+    static void stop() {
+        database.close();
+    }
+
+    @BeforeEach
+    void installThePreviousRelease() throws IOException, SQLException {
+        database.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION dba;"
+                + " GRANT USAGE ON SCHEMA public TO PUBLIC; REVOKE outbox_relay, outbox_operator FROM dba");
+        try (FileSystem jar = FileSystems.newFileSystem(PREVIOUS_JAR)) {
+            for (String script : List.of("v1", "v2", "v3", "v4", "v5", "roles")) {
+                database.sql(DBA, Files.readString(jar.getPath("META-INF/outbox/ddl/postgresql", script + ".sql")));
+            }
+        }
+        database.sql(
+                "GRANT CREATE ON SCHEMA public TO outbox_relay; ALTER TABLE outbox_published OWNER TO outbox_relay");
+    }
+
+    @Test
+    void everyBlockOfTheNewestPageRuns() throws IOException, SQLException {
+        try (Stream<Path> pages = Files.list(PAGES)) {
+            assertThat(pages.map(page -> page.getFileName().toString()).sorted())
+                    .endsWith(NEWEST);
+        }
+        open(NEWEST);
+
+        upgrade();
+        prepareTheRollback();
+        checkForDamage();
+
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    }
+
+    private void upgrade() throws SQLException {
+        UUID before = shop.fire("1", "{}");
+
+        assertThat(run(DBA)).isEqualToIgnoringNewLines(blocks.remove());
+        assertThatThrownBy(this::offerAConsumer).hasMessageContaining("permission denied");
+        database.sql(DBA, run(DBA));
+        offerAConsumer();
+        UUID after = shop.fire("1", "{}");
+        shop.drain();
+        run(OPERATOR);
+
+        assertThat(shop.published()).containsExactly(before, after);
+    }
+
+    private void offerAConsumer() throws SQLException {
+        database.sql(APPLICATION, "INSERT INTO outbox_consumer VALUES ('orders', 'billing', TRUE, now())");
+    }
+
+    private void prepareTheRollback() throws SQLException {
+        shop.schedule("acme/1");
+        UUID copied = shop.schedule("globex/1");
+        UUID own = shop.schedule("sandbox/1");
+        database.sql("UPDATE outbox_waiting SET shard = 0, reason = 'retry', error_kind = 'wrong-store', error = ''"
+                + " WHERE aggregateid = 'globex/1'");
+
+        run(OPERATOR);
+        assertThat(database.sql("SELECT aggregateid FROM outbox_waiting"))
+                .containsExactlyInAnyOrder("globex/1", "sandbox/1");
+        assertThat(run(OPERATOR)).contains(copied.toString()).doesNotContain(own.toString());
+    }
+
+    private void checkForDamage() throws SQLException {
+        UUID processed = shop.published().get(0);
+        UUID lost = shop.published().get(1);
+        database.sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', '" + processed
+                + "'), ('shipping', '" + lost + "')");
+
+        assertThat(database.sql(OPERATOR, blocks.remove()))
+                .singleElement()
+                .asString()
+                .startsWith(lost + " order 1 ");
+        assertThat(database.sql(OPERATOR, blocks.remove()))
+                .singleElement()
+                .asString()
+                .startsWith(processed.toString());
+    }
+
+    @Test
+    void theRollbackFromRelease3TurnsScheduledEventsIntoDelayedOnes() throws IOException, SQLException {
+        open("release-3.md");
+        blocks.removeIf(block -> !block.startsWith("UPDATE"));
+        UUID scheduled = shop.schedule("1");
+
+        database.sql(OPERATOR, blocks.remove());
+
+        assertThat(database.sql("SELECT shard, reason FROM outbox_waiting")).containsExactly("0 delayed");
+        database.sql("UPDATE outbox_waiting SET available_at = now()");
+        shop.relayUntil(() -> shop.published().contains(scheduled));
+    }
+
+    @Test
+    void theRolesRunAgainIfTheDefaultPartitionWasHandedOverToo() throws SQLException {
+        database.sql("ALTER TABLE outbox_published_default OWNER TO outbox_relay");
+        assertThat(database.outboxctl(DBA, "schema", "migrate").exitCode()).isZero();
+
+        database.sql(DBA, roles());
+
+        offerAConsumer();
+    }
+
+    /** To a user who may read the table, PostgreSQL refuses a GRANT with a mere warning. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMissingPrivilegeOnTheHistoryNamesTheGrantThatHelps(boolean ownerMayRead) throws SQLException {
+        database.sql("REVOKE DELETE ON outbox_published FROM outbox_eraser");
+        if (ownerMayRead) {
+            database.sql("GRANT outbox_operator TO dba");
+        }
+        String grant = "GRANT outbox_relay TO dba";
+
+        assertThatThrownBy(() -> database.sql(DBA, roles()))
+                .hasMessageContainingAll("outbox_eraser lacks DELETE on outbox_published", grant);
+
+        database.sql(grant);
+        database.sql(DBA, roles());
+        database.sql(OPERATOR, "DELETE FROM outbox_published");
+    }
+
+    @Test
+    void theRolesRunAgainWithAnotherSchemaAndPrefix() throws SQLException {
+        String[] names = {"--schema=Sales", "--prefix=Shop_"};
+        database.sql("CREATE SCHEMA \"Sales\" AUTHORIZATION dba; ALTER USER dba CREATEROLE");
+        assertThat(database.outboxctl(DBA, "schema", "migrate", names[0], names[1])
+                        .exitCode())
+                .isZero();
+        database.sql(DBA, roles(names));
+        database.sql("ALTER USER dba NOCREATEROLE; ALTER TABLE \"Sales\".\"Shop_published\" OWNER TO \"Shop_relay\"");
+
+        database.sql(DBA, roles(names));
+
+        database.sql("REVOKE SELECT ON \"Sales\".\"Shop_published\" FROM \"Shop_operator\"");
+        assertThatThrownBy(() -> database.sql(DBA, roles(names))).hasMessageContaining("GRANT \"Shop_relay\" TO dba");
+    }
+
+    private static String roles(String... names) {
+        return database.asOwner(Stream.concat(Stream.of("schema", "print", "--roles"), Stream.of(names))
+                .toArray(String[]::new));
+    }
+
+    private void open(String page) throws IOException {
+        BLOCK.matcher(Files.readString(PAGES.resolve(page)))
+                .results()
+                .forEach(block -> blocks.add(block.group(1).strip()));
+    }
+
+    /** Runs the page's next block, which must be one command that succeeds. */
+    private String run(String user) {
+        String command = blocks.remove();
+        assertThat(command).startsWith("outboxctl ").hasLineCount(1);
+        Answer answer =
+                database.outboxctl(user, RunbookPage.words(command).skip(1).toArray(String[]::new));
+        assertThat(answer.exitCode()).as("%s: %s", command, answer).isZero();
+        return answer.out();
+    }
+}
