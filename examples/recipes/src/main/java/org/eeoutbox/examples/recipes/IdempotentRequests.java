@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.ClientErrorException;
@@ -15,6 +16,9 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Principal;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.eeoutbox.Inbox;
 
@@ -30,7 +34,7 @@ public class IdempotentRequests {
     EntityManager em;
 
     /** Does the work in a transaction, once per caller and key, and returns its result as JSON every time. */
-    public String once(Principal caller, String key, String operation, Object request, Supplier<?> work) {
+    public String once(Principal caller, String key, String operation, String body, Supplier<?> work) {
         if (caller == null) {
             throw error(403, "Log in before you send this request.");
         }
@@ -38,7 +42,7 @@ public class IdempotentRequests {
             throw error(400, "Send an Idempotency-Key header with a unique value, such as a UUID.");
         }
         String id = hash(caller.getName(), key);
-        String fingerprint = hash(operation, request);
+        String fingerprint = hash(operation, sorted(parse(body, Object.class)));
 
         inbox.process(id, "requests", () -> {
             // The response can outlive the inbox's key.
@@ -52,9 +56,31 @@ public class IdempotentRequests {
             throw error(410, "A request with this Idempotency-Key was processed, but its response has expired.");
         }
         if (!response.fingerprint().equals(fingerprint)) {
-            throw error(422, "This Idempotency-Key was used for a different request. Use a new key.");
+            throw error(
+                    422,
+                    "Another request was processed with this Idempotency-Key. Use a new key only to make a second one.");
         }
         return response.body();
+    }
+
+    static <T> T parse(String body, Class<T> type) {
+        try {
+            return Optional.ofNullable(JSON.fromJson(body, type)).orElseThrow(() -> new JsonbException("null"));
+        } catch (JsonbException e) {
+            throw error(400, "The body is not the JSON that this resource takes.");
+        }
+    }
+
+    /** Sorts the members of each JSON object, since their order means nothing. */
+    private static Object sorted(Object json) {
+        if (json instanceof Map<?, ?> members) {
+            Map<Object, Object> sorted = new TreeMap<>(members);
+            sorted.replaceAll((name, value) -> sorted(value));
+            return sorted;
+        }
+        return json instanceof List<?> items
+                ? items.stream().map(IdempotentRequests::sorted).toList()
+                : json;
     }
 
     static ClientErrorException error(int status, String text) {

@@ -34,12 +34,12 @@ public class Refunds {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_JSON)
-    public String request(
-            @Context SecurityContext security, @HeaderParam("Idempotency-Key") String key, NewRefund body) {
-        if (body == null || body.orderId() <= 0 || body.cents() <= 0) {
+    public String request(@Context SecurityContext security, @HeaderParam("Idempotency-Key") String key, String json) {
+        NewRefund body = IdempotentRequests.parse(json, NewRefund.class);
+        if (body.orderId() <= 0 || body.cents() <= 0) {
             throw IdempotentRequests.error(400, "Send a positive orderId and a positive number of cents.");
         }
-        return requests.once(security.getUserPrincipal(), key, "POST refunds", body, () -> {
+        return requests.once(security.getUserPrincipal(), key, "POST refunds", json, () -> {
             // Change your entities here: they, the event, the key and the response commit together.
             RefundRequested refund = new RefundRequested(UUID.randomUUID(), body.orderId(), body.cents());
             requested.fire(refund);

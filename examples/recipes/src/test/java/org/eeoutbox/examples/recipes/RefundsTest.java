@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
+import jakarta.json.bind.JsonbBuilder;
 import jakarta.ws.rs.ClientErrorException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -21,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class RefundsTest {
 
     private static final Caller ALICE = new Caller("alice");
-    private static final NewRefund REFUND = new NewRefund(42, 500);
+    private static final String REFUND = "{\"orderId\":42,\"cents\":500}";
 
     @Inject
     Refunds refunds;
@@ -40,7 +45,7 @@ class RefundsTest {
         String first = refunds.request(ALICE, "k", REFUND);
 
         assertThat(refunds.request(ALICE, "k", REFUND)).isEqualTo(first);
-        assertRefused(422, () -> refunds.request(ALICE, "k", new NewRefund(42, 501)));
+        assertRefused(422, () -> refunds.request(ALICE, "k", REFUND.replace("500", "501")));
         assertRefused(
                 422, () -> requests.once(ALICE.getUserPrincipal(), "k", "POST vouchers", REFUND, () -> "voucher"));
 
@@ -56,6 +61,31 @@ class RefundsTest {
         Rows.change(database, "DELETE FROM outbox_inbox");
         assertThat(refunds.request(ALICE, "k", REFUND)).isNotEqualTo(first);
         assertThat(refundIds()).hasSize(2);
+    }
+
+    @Test
+    void spacingAndTheOrderOfMembersDoNotCountButThatOfAnArrayDoes() {
+        // "Aa" and "BB" have the same hash code, so a HashMap keeps them in the order in which they came.
+        String first = once("{\"items\":[{\"Aa\":1,\"BB\":null},2]}");
+
+        assertThat(once("{ \"items\": [{\"BB\": null, \"Aa\": 1}, 2] }")).isEqualTo(first);
+        assertRefused(422, () -> once("{\"items\":[2,{\"Aa\":1,\"BB\":null}]}"));
+    }
+
+    /** Users' tables hold fingerprints that were made from the parsed record. */
+    @Test
+    void aRequestWithAllFieldsHasTheFingerprintOfItsRecord() throws Exception {
+        String json = JsonbBuilder.create().toJson(List.of("POST refunds", new NewRefund(42, 500)));
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(json.getBytes(StandardCharsets.UTF_8));
+
+        refunds.request(ALICE, "k", REFUND);
+
+        assertThat(Rows.of(database, "SELECT fingerprint FROM stored_response"))
+                .containsExactly(HexFormat.of().formatHex(hash));
+    }
+
+    private String once(String body) {
+        return requests.once(ALICE.getUserPrincipal(), "k", "POST orders", body, UUID::randomUUID);
     }
 
     @Test
@@ -98,8 +128,10 @@ class RefundsTest {
         assertRefused(403, () -> refunds.request(new Caller(null), "k", REFUND));
         assertRefused(400, () -> refunds.request(ALICE, null, REFUND));
         assertRefused(400, () -> refunds.request(ALICE, " ", REFUND));
-        assertRefused(400, () -> refunds.request(ALICE, "k", null));
-        assertRefused(400, () -> refunds.request(ALICE, "k", new NewRefund(42, 0)));
+        for (String body : List.of("", " ", "null", "{", "[]", "{}", "{\"orderId\":\"x\"}")) {
+            assertRefused(400, () -> refunds.request(ALICE, "k", body));
+        }
+        assertRefused(400, () -> refunds.request(ALICE, "k", REFUND.replace("500", "0")));
         assertRefused(
                 409,
                 () -> requests.once(ALICE.getUserPrincipal(), "k", "POST refunds", REFUND, () -> {
