@@ -4,5 +4,5 @@ import java.time.LocalDate;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
 
-@Outboxed(aggregate = "report", type = "report.due", channel = "reports")
+@Outboxed(aggregate = "report", type = "report.due", channel = "reports", ordered = false)
 public record ReportDue(@AggregateId String report, LocalDate day) {}

@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.EventMetadata;
@@ -44,14 +46,18 @@ public class ShipmentWebhook {
 
     @Inject
     @ConfigProperty(name = "webhook.secret")
-    String secret;
+    List<String> secrets;
 
     @Inject
     @ConfigProperty(name = "webhook.timeout", defaultValue = "PT15S")
     Duration timeout;
 
+    @Inject
+    WebhookHolds holds;
+
     @Incoming("shipments")
     public void on(OrderShipped shipped, EventMetadata event) throws IOException, InterruptedException {
+        holds.check(url);
         String body = Json.createObjectBuilder()
                 .add("type", event.type())
                 .add("timestamp", event.time().orElseThrow().toString())
@@ -59,12 +65,15 @@ public class ShipmentWebhook {
                 .build()
                 .toString();
         long now = Instant.now().getEpochSecond();
+        String signatures = secrets.stream()
+                .map(secret -> sign(secret.strip(), event.id(), now, body))
+                .collect(Collectors.joining(" "));
         HttpRequest request = HttpRequest.newBuilder(url)
                 .timeout(timeout)
                 .header("Content-Type", "application/json")
                 .header("webhook-id", event.id())
                 .header("webhook-timestamp", Long.toString(now))
-                .header("webhook-signature", sign(event.id(), now, body))
+                .header("webhook-signature", signatures)
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
         // The timeout covers only the response's headers, so its body is not read.
@@ -73,7 +82,7 @@ public class ShipmentWebhook {
         check(response);
     }
 
-    private String sign(String id, long timestamp, String body) {
+    private static String sign(String secret, String id, long timestamp, String body) {
         try {
             return new Webhook(secret).sign(id, timestamp, body);
         } catch (IllegalArgumentException | EmptyWebhookSecretException | WebhookSigningException e) {
@@ -82,17 +91,21 @@ public class ShipmentWebhook {
         }
     }
 
-    private static void check(HttpResponse<?> response) throws IOException {
+    private void check(HttpResponse<?> response) throws IOException {
         int status = response.statusCode();
         if (status / 100 == 2) {
             return;
         }
         String message = "The webhook's endpoint responded with " + status + ".";
+        if (status == 410) {
+            holds.add(url, WebhookHolds.GONE);
+        }
         if (PERMANENT.contains(status)) {
             throw new PermanentFailureException(message);
         }
         Optional<Duration> wait = response.headers().firstValue("Retry-After").flatMap(ShipmentWebhook::parseWait);
         if (BUSY.contains(status) && wait.isPresent()) {
+            holds.add(url, Instant.now().plus(wait.get()).toEpochMilli());
             throw new RetryAfterException(message, wait.get());
         }
         throw new IOException(message);

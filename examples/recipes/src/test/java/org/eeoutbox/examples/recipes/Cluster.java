@@ -107,6 +107,8 @@ final class Cluster implements AutoCloseable {
                 IdempotentRequests.class,
                 StoredResponse.class,
                 ShipmentWebhook.class,
+                WebhookHolds.class,
+                WebhookHold.class,
                 OrderShipped.class)) {
             war.withClass(type);
         }

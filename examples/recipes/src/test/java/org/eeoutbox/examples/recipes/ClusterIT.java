@@ -67,6 +67,9 @@ class ClusterIT {
         for (String sql : RecipePagesTest.blocks("recipes/idempotency-key.md", "sql")) {
             Rows.change(cluster.database(), sql);
         }
+        Rows.change(
+                cluster.database(),
+                RecipePagesTest.blocks("recipes/webhook.md", "sql").get(0));
         Rows.change(cluster.database(), PROBES);
         cluster.start(directory, endpoint.uri());
     }

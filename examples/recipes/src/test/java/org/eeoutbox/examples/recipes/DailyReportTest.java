@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.annotation.Resource;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -50,6 +52,15 @@ class DailyReportTest {
         tick("2027-10-31T02:00:00+01:00");
         tick("2027-10-31T02:30:00+01:00");
         assertThat(days()).containsExactly("2027-01-14", "2027-01-15", "2027-01-16", "2027-03-28", "2027-10-31");
+    }
+
+    @Test
+    void twoTicksOfOneDayFireOneEvent() {
+        report.fireIfDue(Instant.parse("2027-01-12T12:00:00Z"));
+        report.fireIfDue(Instant.parse("2027-01-12T12:01:00Z"));
+
+        assertThat(outbox.committed(ReportDue.class))
+                .containsExactly(new ReportDue("sales", LocalDate.of(2027, 1, 12)));
     }
 
     @Test

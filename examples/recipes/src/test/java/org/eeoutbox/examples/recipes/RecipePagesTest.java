@@ -20,10 +20,10 @@ class RecipePagesTest {
             recipes/recurring-event.md | ReportDue DailyReport
             recipes/idempotency-key.md | Refunds IdempotentRequests StoredResponse
             recipes/last-attempt.md    | OrderConfirmed Reservations OrderStates
-            recipes/webhook.md         | OrderShipped ShipmentWebhook
+            recipes/webhook.md         | OrderShipped ShipmentWebhook WebhookHolds WebhookHold
             """)
     void aPageShowsItsClassesWithTheirImports(String page, String classes) throws IOException {
-        assertThat(blocks(page, "java"))
+        assertThat(blocks(page, "java").stream().filter(block -> block.startsWith("import ")))
                 .zipSatisfy(
                         List.of(classes.split(" ", -1)),
                         (block, name) -> assertThat(
@@ -41,6 +41,14 @@ class RecipePagesTest {
         assertThat(Path.of("pom.xml"))
                 .content()
                 .containsIgnoringWhitespaces(blocks("recipes/webhook.md", "xml").get(0));
+    }
+
+    @Test
+    void theRecurringEventsPageQuotesItsTest() throws IOException {
+        assertThat(Path.of("src/test/java/org/eeoutbox/examples/recipes/DailyReportTest.java"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        blocks("recipes/recurring-event.md", "java").get(2));
     }
 
     static List<String> blocks(String page, String language) throws IOException {

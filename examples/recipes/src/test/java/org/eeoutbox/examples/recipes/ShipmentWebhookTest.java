@@ -5,20 +5,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.spi.AlterableContext;
 import jakarta.enterprise.event.Event;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import javax.sql.DataSource;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.examples.recipes.Endpoint.Request;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.junit.ConsumerFailedException;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
@@ -39,12 +48,18 @@ class ShipmentWebhookTest {
     @Inject
     TestOutbox outbox;
 
+    @Inject
+    BeanManager beans;
+
     @Resource
     DataSource database;
 
     @BeforeEach
-    void start() {
+    void start() throws IOException, SQLException {
         System.setProperty("webhook.url", endpoint.uri().toString());
+        Rows.change(database, "DROP TABLE webhook_hold");
+        Rows.change(
+                database, RecipePagesTest.blocks("recipes/webhook.md", "sql").get(0));
         Logger.getLogger("").addHandler(logging);
         outbox.enableParking();
     }
@@ -53,6 +68,7 @@ class ShipmentWebhookTest {
     void stop() {
         Logger.getLogger("").removeHandler(logging);
         System.clearProperty("webhook.url");
+        System.clearProperty("webhook.secret");
         endpoint.close();
     }
 
@@ -73,6 +89,7 @@ class ShipmentWebhookTest {
                 .as("Retry-After uses no attempt")
                 .hasSize(1)
                 .isEqualTo(attempts);
+        pass(Duration.ofMinutes(10));
         outbox.relay();
 
         assertThat(outbox.pending()).isEmpty();
@@ -91,7 +108,7 @@ class ShipmentWebhookTest {
 
     @Test
     void aPermanentFailureIsQuarantinedAtOnceAndRevealsNoSecret() throws SQLException {
-        endpoint.respond(410);
+        endpoint.respond(422);
         ship("42");
         ship("43");
 
@@ -109,13 +126,110 @@ class ShipmentWebhookTest {
         logging.flush();
         assertThat(request.headers().entrySet() + request.body()).doesNotContain(key);
         assertThat(log.toString(StandardCharsets.UTF_8))
-                .contains("responded with 410")
+                .contains("responded with 422")
                 .doesNotContain(key);
         assertThat(Rows.of(database, "SELECT CONCAT(error, headers, UTF8TOSTRING(payload)) FROM outbox_quarantine"))
                 .singleElement()
                 .asString()
-                .contains("responded with 410")
+                .contains("responded with 422")
                 .doesNotContain(key);
+    }
+
+    @Test
+    void retryAfterHoldsBackEveryOrderOnEveryNode() throws SQLException {
+        endpoint.respond(429, "Retry-After", "600");
+        List<String> orders = List.of("1", "2", "3", "4", "5");
+        orders.forEach(this::ship);
+
+        outbox.relay();
+        assertThat(endpoint.requests()).hasSize(1);
+
+        forgetWhatIsInMemory();
+        pass(Duration.ofMinutes(5));
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
+        assertThatThrownBy(outbox::relay)
+                .rootCause()
+                .isInstanceOfSatisfying(
+                        RetryAfterException.class,
+                        e -> assertThat(e.delay()).isBetween(Duration.ofSeconds(1), Duration.ofMinutes(5)));
+        assertThat(endpoint.requests()).hasSize(1);
+        assertThat(Rows.of(database, "SELECT attempts FROM outbox_waiting"))
+                .hasSize(5)
+                .containsOnly("0");
+
+        pass(Duration.ofMinutes(5));
+        outbox.relay();
+        assertThat(endpoint.requests()).hasSize(6);
+        assertThat(outbox.pending()).isEmpty();
+        assertThat(outbox.quarantined()).isEmpty();
+    }
+
+    @Test
+    void after410NothingIsSentUntilAnOperatorLiftsTheHold() throws Exception {
+        endpoint.respond(410);
+        ship("42");
+        ship("43");
+        outbox.relay();
+        assertThat(endpoint.requests()).hasSize(1);
+
+        forgetWhatIsInMemory();
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
+        ship("44");
+        outbox.relay();
+        assertThatThrownBy(outbox::relay).rootCause().hasMessageContaining("is gone (410)");
+        assertThat(endpoint.requests()).hasSize(1);
+        assertThat(outbox.quarantined()).hasSize(3);
+
+        Rows.change(
+                database, RecipePagesTest.blocks("recipes/webhook.md", "sql").get(1));
+        republish();
+        assertThat(endpoint.requests()).hasSize(4);
+        assertThat(outbox.quarantined()).isEmpty();
+    }
+
+    @Test
+    void aNewUrlIsNotHeldBack() {
+        endpoint.respond(410);
+        ship("42");
+        outbox.relay();
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
+
+        System.setProperty("webhook.url", endpoint.uri() + "/v2");
+        forgetWhatIsInMemory();
+        republish();
+
+        assertThat(endpoint.requests()).hasSize(2);
+        assertThat(outbox.quarantined()).isEmpty();
+    }
+
+    @Test
+    void duringARotationTheReceiverMayHaveEitherSecret() throws Exception {
+        String next = "whsec_dGhlIG5leHQgc2VjcmV0";
+        System.setProperty("webhook.secret", next + ", " + Endpoint.SECRET);
+        ship("42");
+
+        outbox.relay();
+
+        assertThat(endpoint.requests()).hasSize(1);
+        endpoint.requests().get(0).verify(next);
+        endpoint.requests().get(0).verify(Endpoint.SECRET);
+    }
+
+    /** The next call gets new beans, as it would on another node or after a restart. */
+    private void forgetWhatIsInMemory() {
+        AlterableContext context = (AlterableContext) beans.getContext(ApplicationScoped.class);
+        beans.getBeans(Object.class).stream()
+                .filter(bean -> bean.getBeanClass().getPackage().equals(ShipmentWebhook.class.getPackage()))
+                .forEach(context::destroy);
+    }
+
+    private void pass(Duration time) throws SQLException {
+        Rows.change(database, "UPDATE webhook_hold SET until_millis = until_millis - " + time.toMillis());
+    }
+
+    private void republish() {
+        outbox.operations().republish(EventCriteria.in(EventState.QUARANTINED), Intent.because("Back."), done -> {});
+        outbox.relay();
     }
 
     private void ship(String orderId) {

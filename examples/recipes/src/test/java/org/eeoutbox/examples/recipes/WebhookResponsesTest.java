@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.PermanentFailureException;
@@ -34,7 +36,14 @@ class WebhookResponsesTest {
     @BeforeEach
     void configure() {
         webhook.url = endpoint.uri();
-        webhook.secret = Endpoint.SECRET;
+        webhook.secrets = List.of(Endpoint.SECRET);
+        webhook.holds = new WebhookHolds() {
+            @Override
+            public void check(URI url) {}
+
+            @Override
+            public void add(URI url, long untilMillis) {}
+        };
         webhook.timeout = Duration.ofMinutes(5);
     }
 
@@ -119,7 +128,7 @@ class WebhookResponsesTest {
     @ParameterizedTest
     @ValueSource(strings = {"whsec_", "whsec_not-base64!"})
     void aMalformedSecretIsNamedButNotQuoted(String secret) {
-        webhook.secret = secret;
+        webhook.secrets = List.of(Endpoint.SECRET, secret);
 
         assertThatThrownBy(this::send)
                 .hasMessage("Cannot sign: webhook.secret must be whsec_ followed by Base64.")
