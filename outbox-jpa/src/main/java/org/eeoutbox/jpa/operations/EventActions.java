@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.ScheduledEvents;
@@ -88,7 +87,7 @@ final class EventActions {
         transitions.discard(id, event.state());
         Unblocked freed = heldAt ? transitions.skip(event.aggregate(), id) : Unblocked.NONE;
         // A copy's sequence counts its consumer's parked events, and would be taken for the original's.
-        boolean isCopy = ParkingChannel.parse(event.aggregate().channel()).isPresent();
+        boolean isCopy = ParkedCopies.isParked(event);
         return done(
                         row,
                         "Event " + id + " of type " + event.type()

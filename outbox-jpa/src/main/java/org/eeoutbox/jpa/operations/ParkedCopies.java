@@ -164,7 +164,7 @@ record ParkedCopies(Sql sql) {
                         : !id.toLowerCase(Locale.ROOT).contains(plain));
     }
 
-    private static boolean isParked(EventInfo event) {
+    static boolean isParked(EventInfo event) {
         return ParkingChannel.parse(event.aggregate().channel()).isPresent();
     }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxOperationException;
-import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -28,7 +27,7 @@ record RepairedTenant(Sql sql, TenantUse tenants, EventInfo event) {
     Map<String, String> addTo(Map<String, String> given) throws SQLException {
         Optional<String> column = Finder.content(sql, event.id()).flatMap(EventContent::headers);
         Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
-        boolean parked = ParkingChannel.parse(event.aggregate().channel()).isPresent();
+        boolean parked = ParkedCopies.isParked(event);
         String id = event.aggregate().id();
         Optional<String> named = QualifiedId.parse(id).tenant();
         boolean damaged = column.isPresent() && stored.isEmpty();

@@ -109,7 +109,7 @@ final class Reprocess {
         if (given != null && given.state() != EventState.PUBLISHED) {
             throw new Refusal(stillThere("Event " + id, given.state() == EventState.QUARANTINED));
         }
-        if (given != null && isCopy(given)) {
+        if (given != null && ParkedCopies.isParked(given)) {
             return given;
         }
         List<String> channels = new ArrayList<>(session.channels());
@@ -144,7 +144,7 @@ final class Reprocess {
                 .filter(each -> channel.equals(each.channel()) || channel.equals(channelOf(each)))
                 .findFirst()
                 .or(() -> consumers.stream()
-                        .filter(only -> consumers.size() == 1 && only.idempotent() && !isCopy(source))
+                        .filter(only -> consumers.size() == 1 && only.idempotent() && !ParkedCopies.isParked(source))
                         .findFirst())
                 .orElseThrow(() -> new Refusal("Event " + id + " is on the channel '" + channel
                         + "', and the consumer '" + name + "' reads "
@@ -154,7 +154,7 @@ final class Reprocess {
     /** The locks keep other requests and erasures away, so the row is read again under them. */
     private Decision request(EventInfo source, ServedConsumer consumer, EventInfo given) throws SQLException, Refusal {
         String channel = channelOf(consumer);
-        if (!isCopy(source)) {
+        if (!ParkedCopies.isParked(source)) {
             session.lockAgainstOperators(source.aggregate().channel());
         }
         session.lockAgainstOperators(consumer.channel());
@@ -168,13 +168,14 @@ final class Reprocess {
         OutboxEvent row = found.get();
         UUID request = UuidCreator.getTimeOrderedEpoch();
         Map<String, String> stored = row.message().headers();
-        Map<String, String> headers =
-                isCopy(source) ? ReprocessRequest.ofCopy(request, stored) : ReprocessRequest.ofEvent(request, row);
+        Map<String, String> headers = ParkedCopies.isParked(source)
+                ? ReprocessRequest.ofCopy(request, stored)
+                : ReprocessRequest.ofEvent(request, row);
         String original = headers.get(ParkingChannel.ORIGINAL_ID);
         if (original == null) {
             refuseIfRequested(channel, source.aggregate());
         } else {
-            refuseIfUndelivered(List.of(channel), original, isCopy(given) ? source.aggregate() : null);
+            refuseIfUndelivered(List.of(channel), original, ParkedCopies.isParked(given) ? source.aggregate() : null);
         }
         requireProcessed(consumer, source, stored);
         requireRoom(headers);
@@ -235,7 +236,7 @@ final class Reprocess {
      */
     private void requireProcessed(ServedConsumer consumer, EventInfo source, Map<String, String> headers)
             throws SQLException, Refusal {
-        if (isCopy(source)) {
+        if (ParkedCopies.isParked(source)) {
             if (!headers.containsKey(ParkingChannel.METHOD) && !ReprocessRequest.isMarked(headers)) {
                 throw new Refusal("The consumer '" + name + "' did not take event " + id + " of type " + source.type()
                         + ". Its copy only kept the aggregate's order.");
@@ -273,7 +274,7 @@ final class Reprocess {
                 + ", so its effect will happen again, possibly after that of later events. "
                 + (consumer.idempotent() ? "" : "It is not @Idempotent, so a crash can repeat the call. ")
                 + (source.id().equals(id) ? "" : "It gets the content of its last copy, " + source.id() + ". ")
-                + (!isCopy(source) && wasDiscarded(consumer)
+                + (!ParkedCopies.isParked(source) && wasDiscarded(consumer)
                         ? "It gets the event as it was published, without the repairs of its discarded copy. "
                         : "")
                 + "The request is event " + request + " on " + channelOf(consumer) + ".";
@@ -281,9 +282,5 @@ final class Reprocess {
 
     private static String channelOf(ServedConsumer consumer) {
         return Parking.channel(consumer.channel(), consumer.name());
-    }
-
-    private static boolean isCopy(EventInfo event) {
-        return ParkingChannel.parse(event.aggregate().channel()).isPresent();
     }
 }
