@@ -16,7 +16,7 @@ import org.hibernate.sql.model.jdbc.AbstractJdbcMutation;
 public final class StaticInserts implements HibernateInserts {
 
     /**
-     * These versions read the text anew for each insert. One that kept a copy would run its own statement unnoticed, and
+     * These versions read the text again for each insert. One that kept a copy would run its own statement unnoticed, and
      * store events without a sequence. Run {@code PostgreSqlRoundTripsIT} on a version before adding it.
      */
     static boolean isKnown(String version) {

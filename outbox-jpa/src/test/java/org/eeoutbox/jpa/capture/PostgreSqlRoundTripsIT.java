@@ -69,7 +69,7 @@ class PostgreSqlRoundTripsIT {
         }
     }
 
-    /** Makes Hibernate generate the INSERT anew for each row, which leaves no statement to replace. */
+    /** Makes Hibernate generate the INSERT again for each row, which leaves no statement to replace. */
     public static class DynamicInserts implements IntegratorProvider, Integrator {
         @Override
         public List<Integrator> getIntegrators() {
