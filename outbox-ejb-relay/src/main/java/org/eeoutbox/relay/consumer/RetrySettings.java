@@ -177,7 +177,7 @@ public final class RetrySettings {
                 if (meant.isPresent() && !KnownKeys.isGuessed(config, key)) {
                     String nearest = scope(channel, Spelling.nearest(meant.get(), names));
                     throw new OutboxConfigurationException("'" + key + "' names no consumer of the channel '" + channel
-                            + "', which has " + names + ". A consumer is called by its @Idempotent name, or else by"
+                            + "', which has " + names + ". A consumer's name is the value of its @Idempotent, or else"
                             + " the simple name of its class. Did you mean '"
                             + setting.key(nearest) + "'?");
                 }
