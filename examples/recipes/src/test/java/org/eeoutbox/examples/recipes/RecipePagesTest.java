@@ -44,6 +44,13 @@ class RecipePagesTest {
     }
 
     @Test
+    void theLastAttemptIsTestedWithTheSettingsOfItsPage() throws IOException {
+        assertThat(Path.of("src/main/resources/META-INF/microprofile-config.properties"))
+                .content()
+                .contains(blocks("recipes/last-attempt.md", "properties").get(0));
+    }
+
+    @Test
     void theRecurringEventsPageQuotesItsTest() throws IOException {
         assertThat(Path.of("src/test/java/org/eeoutbox/examples/recipes/DailyReportTest.java"))
                 .content()

@@ -44,8 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MessagingKeysTest {
 
     private static final Set<String> OWN = Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq");
-    private static final MessagingSupport WAR = MessagingSupport.of(true, true, false, OWN, Set.of());
-    private static final MessagingSupport BARE = MessagingSupport.of(true, false, false, OWN, Set.of());
+    static final MessagingSupport WAR = MessagingSupport.of(true, true, false, OWN, Set.of());
+    static final MessagingSupport BARE = MessagingSupport.of(true, false, false, OWN, Set.of());
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -343,11 +343,11 @@ class MessagingKeysTest {
         return found;
     }
 
-    private static List<IgnoredKey> ignored(DeploymentFacts facts) {
+    static List<IgnoredKey> ignored(DeploymentFacts facts) {
         return new KeyChecks(facts).report(deploy(facts), true);
     }
 
-    private static DeploymentPlan deploy(DeploymentFacts facts) {
+    static DeploymentPlan deploy(DeploymentFacts facts) {
         ChannelPlanner planner = new ChannelPlanner(facts);
         DeploymentPlan early = planner.plan();
         assertThat(early.problems()).isEmpty();
@@ -360,7 +360,7 @@ class MessagingKeysTest {
         return facts(config, List.of(channel), Map.of("borders", "@Channel at Customs.emitter"), support);
     }
 
-    private static DeploymentFacts facts(
+    static DeploymentFacts facts(
             Config config, Collection<String> consumed, Map<String, String> users, MessagingSupport support) {
         Method method = Arrays.stream(ChannelPlanTest.Signatures.class.getDeclaredMethods())
                 .filter(each -> each.getName().equals("event"))
@@ -394,7 +394,7 @@ class MessagingKeysTest {
                 .replaceFirst("^all\\.", "mp.messaging.connector.");
     }
 
-    private static Config config(Map<String, String> settings) {
+    static Config config(Map<String, String> settings) {
         Map<String, String> variables = new HashMap<>(settings);
         // As on Payara, which finds a variable only by the names that MicroProfile Config specifies.
         variables.keySet().removeIf(name -> !name.matches("MP_\\w+"));
