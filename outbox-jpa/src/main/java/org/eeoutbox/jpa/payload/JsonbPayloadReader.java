@@ -55,6 +55,12 @@ public final class JsonbPayloadReader {
             new MismatchSearch(plain).walk(json, type);
             throw e;
         }
+        if (plan(type)
+                .truncatable
+                .filter(suspects -> suspects.matcher(json).find())
+                .isPresent()) {
+            new TruncationSearch().walk(json, type);
+        }
         Map<String, Class<?>> doubtful = plan(type).doubtful;
         if (event != null && !doubtful.isEmpty()) {
             // Only the values tell a lost property from a constant, or from one that a constructor derives.

@@ -50,6 +50,9 @@ abstract class PayloadWalk {
     private void visit(JsonValue json, Type declared, Place place) {
         Type type = place.variables().getOrDefault(declared, declared);
         Class<?> raw = raw(type);
+        if (json.equals(JsonValue.NULL) && raw.isPrimitive()) {
+            misfit(raw, place);
+        }
         if (json.equals(JsonValue.NULL) || raw == Object.class || CanonicalRecords.isConverted(raw)) {
             return;
         }

@@ -16,8 +16,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +38,18 @@ final class ReadPlan {
     /** The properties with time zones as map keys, which JSON-B writes by their {@code toString()}. */
     final List<String> zoneKeys = new ArrayList<>();
 
+    /** Matches the payloads that need a {@link TruncationSearch}. Empty if no property can hold an int or a long. */
+    final Optional<Pattern> truncatable;
+
+    private final Map<String, Integer> safeDigits = new HashMap<>();
+
     private record Visit(Type type, boolean mapped) {}
 
     private final Set<Visit> visited = new HashSet<>();
 
     ReadPlan(Type type) {
         visit(type, type.getTypeName());
+        truncatable = safeDigits.isEmpty() ? Optional.empty() : Optional.of(TruncationSearch.suspects(safeDigits));
     }
 
     /** The origin is null for the bound of a type variable, and for what the application's own serializer writes. */
@@ -105,9 +113,9 @@ final class ReadPlan {
                     ? null
                     : type.getName() + "." + property.name;
             if (property.getter != null) {
-                visit(property.getter.getGenericReturnType(), place);
+                visitProperty(property, property.getter.getGenericReturnType(), place);
             } else if (property.field != null && property.isVisible()) {
-                visit(property.field.getGenericType(), place);
+                visitProperty(property, property.field.getGenericType(), place);
             }
         }
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
@@ -119,5 +127,23 @@ final class ReadPlan {
         if (subtypes != null) {
             Stream.of(subtypes.value()).forEach(subtype -> visit(subtype.type(), origin));
         }
+    }
+
+    private void visitProperty(Property property, Type type, @Nullable String origin) {
+        safeDigits(type).forEach(digits -> safeDigits.merge(Mutators.writtenName(property), digits, Math::min));
+        visit(type, origin);
+    }
+
+    /** For each int or long that a value of this type can be or contain, without entering a bean. */
+    private static Stream<Integer> safeDigits(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return Stream.of(generic.getActualTypeArguments()).flatMap(ReadPlan::safeDigits);
+        } else if (type instanceof WildcardType wildcard) {
+            return safeDigits(wildcard.getUpperBounds()[0]);
+        } else if (type instanceof Class<?> plain) {
+            return plain.isArray() ? safeDigits(plain.getComponentType()) : TruncationSearch.safeDigits(plain).stream();
+        }
+        // A type variable may stand for an Integer.
+        return safeDigits(Integer.class);
     }
 }

@@ -1,15 +1,18 @@
 package org.eeoutbox.jpa.capture;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,7 @@ public class ValueMismatchTest {
                     {'payment':{'@type':'SECRET'}}                | $Order: its 'payment'  | does not fit         | $Payment.
                     {'lines':[{'qty':1},{'qty':'SECRET'}]}        | $Line: its 'qty'       | does not fit         | short.
                     {'lines':[{'qty':99999999999}]}               | $Line: its 'qty'       | does not fit         | short.
+                    {'lines':[{'qty':null}]}                      | $Line: its 'qty'       | does not fit         | short.
                     {'lines':['SECRET']}                          | $Order: its 'lines'    | does not fit         | $Line.
                     {'history':'SECRET'}                          | $Order: its 'history'  | does not fit         | List.
                     {'status':'OPEN','id':'SECRET'}               | $Order: its 'id'       | does not fit         | UUID.
@@ -79,7 +83,52 @@ public class ValueMismatchTest {
         assertThatThrownBy(() -> read(json)).isNotInstanceOf(ValueMismatchException.class);
     }
 
+    public record Item(@JsonbProperty("qty") int quantity) {}
+
+    public record Transfer(
+            long cents,
+            Integer count,
+            OptionalLong limit,
+            List<Item> items,
+            int[] codes,
+            Map<String, Long> byUser,
+            Box<Integer> box,
+            BigDecimal rate) {}
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    {'cents':12.5}                              | $Transfer: its 'cents'
+                    {'cents' : 125e-1 }                         | $Transfer: its 'cents'
+                    {'cents':9223372036854775808}               | $Transfer: its 'cents'
+                    {'cents':1,'count':2147483648}              | $Transfer: its 'count'
+                    {'cents':1,'limit':-0.5}                    | $Transfer: its 'limit'
+                    {'cents':1,'items':[{'qty':1},{'qty':1.5}]} | $Item: its 'qty'
+                    {'cents':1,'codes':[1,4294967297]}          | $Transfer: its 'codes'
+                    {'cents':1,'byUser':{'ann':0.5}}            | $Transfer: its 'byUser'
+                    {'cents':1,'box':{'content':0.5}}           | $Box: its 'content'
+                    """)
+    void aNumberIsNotTruncated(String json, String property) {
+        assertThatThrownBy(() -> read(json, Transfer.class))
+                .isInstanceOf(ValueMismatchException.class)
+                .hasMessageContainingAll(property, "does not fit");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    {'cents':12.0,'rate':0.5}                          | 12
+                    {'cents':1.2E3,'count':null}                       | 1200
+                    {'cents':'12','other':{'cents':0.5}}               | 12
+                    {'cents':9223372036854775807,'count':-2147483648}  | 9223372036854775807
+                    """)
+    void aWholeNumberIsReadInAnySpelling(String json, long cents) {
+        assertThat(read(json, Transfer.class).cents()).isEqualTo(cents);
+    }
+
+    private static <T> T read(String json, Class<T> type) {
+        return type.cast(JsonbPayloadSerializer.reader().read(json.replace('\'', '"'), type));
+    }
+
     private static void read(String json) {
-        JsonbPayloadSerializer.reader().read(json.replace('\'', '"'), Order.class);
+        read(json, Order.class);
     }
 }

@@ -1,0 +1,55 @@
+package org.eeoutbox.jpa.payload;
+
+import static java.util.stream.Collectors.joining;
+
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonValue;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.eeoutbox.internal.payload.ValueMismatchException;
+
+/**
+ * Yasson reads 12.5 into an int or a long as 12, and a number that is too large as another number. The walk throws
+ * {@link ValueMismatchException} for the first such value.
+ */
+final class TruncationSearch extends PayloadWalk {
+
+    private static final Set<Type> INTS = Set.of(int.class, Integer.class, OptionalInt.class);
+    private static final Set<Type> LONGS = Set.of(long.class, Long.class, OptionalLong.class);
+
+    /** How many digits always fit into a type. Empty if Yasson does not truncate it. */
+    static Optional<Integer> safeDigits(Type type) {
+        return INTS.contains(type) ? Optional.of(9) : LONGS.contains(type) ? Optional.of(18) : Optional.empty();
+    }
+
+    /**
+     * Finds a property whose value is neither null nor an integer that is sure to fit. The walk costs about as much as
+     * reading the payload, and this spares it for the others.
+     *
+     * @param digits by JSON name, see {@link #safeDigits}
+     */
+    static Pattern suspects(Map<String, Integer> digits) {
+        return Pattern.compile(digits.entrySet().stream()
+                .map(each -> Pattern.quote(each.getKey()) + "\"\\s*:\\s*+(?!null|-?\\d{1," + each.getValue()
+                        + "}+(?![\\d.eE]))")
+                .collect(joining("|", "\"(?:", ")")));
+    }
+
+    @Override
+    void scalar(JsonValue json, Class<?> type, Place place) {
+        try {
+            if (json instanceof JsonNumber number && INTS.contains(type)) {
+                number.intValueExact();
+            } else if (json instanceof JsonNumber number && LONGS.contains(type)) {
+                number.longValueExact();
+            }
+        } catch (ArithmeticException e) {
+            throw new ValueMismatchException(place.owner(), place.property(), type);
+        }
+    }
+}
