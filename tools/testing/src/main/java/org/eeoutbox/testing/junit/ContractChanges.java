@@ -342,6 +342,11 @@ final class ContractChanges {
     }
 
     private static String raiseVersion(Event event) {
+        if (event.type().equals(Contract.ANY_TYPE)) {
+            // An Upcaster is chosen by the event's type, which this class does not name.
+            return "Undo the change. To rename a field in the class only, give it the payload's name with"
+                    + " @JsonbProperty, or with Jackson's @JsonProperty.";
+        }
         return event.version() == 0
                 ? "Undo the change, or give the class a version in @ConsumedEvent, and convert older ones with an Upcaster."
                 : "Undo the change, or raise the version to " + (event.version() + 1)

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.bind.annotation.JsonbProperty;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.AbstractThrowableAssert;
@@ -302,6 +305,52 @@ class ContractEvolutionTest {
             void passes(TestOutbox outbox) {
                 outbox.assertContract(FILE, samples);
             }
+        }
+    }
+
+    private static final String OF_ANY_TYPE = """
+            {"published": [], "groups": {}, "destinations": {}, "consumers": [
+                {"name": "ledger", "channel": "carts", "reads": [{"type": "*", "samples": [{"cents": 5}]}]}]}
+            """;
+
+    @ApplicationScoped
+    public static class RenamedLedger {
+        public record Transfer(long amount) {}
+
+        @Incoming("carts")
+        @Idempotent("ledger")
+        public void on(RenamedLedger.Transfer event) {}
+    }
+
+    @Nested
+    @OutboxTest(beans = RenamedLedger.class, config = CARTS)
+    class WithARenamedFieldOfAClassWithoutAType {
+        @Test
+        void advisesNoUpcaster(TestOutbox outbox, @TempDir Path folder) throws IOException {
+            Path file = Files.writeString(folder.resolve("contract.json"), OF_ANY_TYPE);
+
+            assertThatThrownBy(() -> outbox.assertContract(file, new RenamedLedger.Transfer(5)))
+                    .hasMessageContainingAll("has 'cents', but the class expects 'amount'", "@JsonbProperty")
+                    .hasMessageNotContainingAny("Upcaster", "@ConsumedEvent");
+        }
+    }
+
+    @ApplicationScoped
+    public static class AdvisedLedger {
+        public record Transfer(@JsonbProperty("cents") long amount) {}
+
+        @Incoming("carts")
+        @Idempotent("ledger")
+        public void on(AdvisedLedger.Transfer event) {}
+    }
+
+    @Nested
+    @OutboxTest(beans = AdvisedLedger.class, config = CARTS)
+    class AfterFollowingThatAdvice {
+        @Test
+        void passes(TestOutbox outbox, @TempDir Path folder) throws IOException {
+            outbox.assertContract(
+                    Files.writeString(folder.resolve("contract.json"), OF_ANY_TYPE), new AdvisedLedger.Transfer(5));
         }
     }
 }
