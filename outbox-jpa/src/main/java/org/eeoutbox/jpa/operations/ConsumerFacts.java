@@ -152,7 +152,7 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
             return new Conclusion(
                     State.PROCESSED,
                     "The inbox has its key."
-                            + (undelivered.isPresent() ? " A copy is still parked, and will be a duplicate." : ""),
+                            + undelivered.map(ConsumerFacts::duplicate).orElse(""),
                     Optional.of(processed.at()),
                     undelivered);
         }
@@ -187,6 +187,13 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
         return withoutEvidence(
                 inbox,
                 "The inbox has no key. The consumer may not have received it yet, not take this type, have skipped it or");
+    }
+
+    private static String duplicate(SeenRow copy) {
+        return copy.info().state() == EventState.QUARANTINED
+                ? " A duplicate of it is quarantined, and can block later events: discard "
+                        + copy.info().id() + "."
+                : " A copy is still parked, and will be a duplicate.";
     }
 
     /** A replay gives the consumer another delivery. */

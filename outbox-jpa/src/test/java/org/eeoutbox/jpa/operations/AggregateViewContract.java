@@ -163,6 +163,18 @@ abstract class AggregateViewContract {
     }
 
     @Test
+    void aQuarantinedDuplicateOfAProcessedEventIsNamed() throws SQLException {
+        UUID original = UuidCreator.getTimeOrderedEpoch();
+        UUID copy = park(BILLING, original, 1);
+        processed("billing", original);
+        assertThat(events().get(0).consumers().get(0).explanation()).endsWith("will be a duplicate.");
+
+        quarantine(BILLING);
+
+        assertThat(events().get(0).consumers().get(0).explanation()).contains("is quarantined", "discard " + copy);
+    }
+
+    @Test
     void anIdIsFoundInEveryTableWhateverItsType() throws SQLException {
         for (String type : List.of("published", "discarded", "quarantined", "waiting", "pending")) {
             UUID id = fire(message("orders", type, "42"));
