@@ -136,6 +136,6 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
         return new OutboxMessageException("The message" + place + " has no header '" + header + "' with its event's "
                 + attribute + ". Make its producer send one, or correct '"
                 + ConsumerSettings.key(channel, attribute + "-header")
-                + "'. For a parked copy, use outboxctl repair with --header " + header + "=VALUE.");
+                + "'. For a parked copy, use outboxctl repair with --set-header " + header + "=VALUE.");
     }
 }

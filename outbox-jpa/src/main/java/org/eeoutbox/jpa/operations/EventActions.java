@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
@@ -139,6 +141,12 @@ final class EventActions {
             assignments.add("headers = ?");
             values.add(Headers.toColumn(headers));
             changes.add("headers " + headers.keySet());
+            Set<String> removed =
+                    new TreeSet<>(new ParkedCopies(session.sql()).headers(id).keySet());
+            removed.removeAll(headers.keySet());
+            if (!removed.isEmpty()) {
+                changes.add("removed headers " + removed);
+            }
         }
         if (isGivenUp(row.get())) {
             assignments.add("quarantined_at = CURRENT_TIMESTAMP");

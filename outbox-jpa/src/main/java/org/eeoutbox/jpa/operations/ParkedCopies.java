@@ -123,7 +123,7 @@ record ParkedCopies(Sql sql) {
     }
 
     /** Damaged headers must not keep an operator from the event. */
-    private Map<String, String> headers(UUID id) throws SQLException {
+    Map<String, String> headers(UUID id) throws SQLException {
         return Headers.fromDamagedColumn(
                 Finder.content(sql, id).flatMap(EventContent::headers).orElse(null));
     }

@@ -133,7 +133,8 @@ public final class Outboxctl {
             return UUID.fromString(withHyphens(text));
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException("'" + text + "' is not an event ID; 'outboxctl find' lists them,"
-                    + " and 'outboxctl inspect' also takes an aggregate's ID");
+                    + " and 'outboxctl inspect' also takes an aggregate's ID. For another producer's ID, use"
+                    + " 'outboxctl show --original-id'");
         }
     }
 

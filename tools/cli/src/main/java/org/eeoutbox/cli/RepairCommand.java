@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
@@ -64,6 +67,12 @@ final class RepairCommand extends ChangeCommand {
     static final class Headers {
 
         @Option(
+                names = "--set-header",
+                paramLabel = "NAME=VALUE",
+                description = "Add or change one header, and keep the others. An empty value removes it. Repeatable.")
+        private Map<String, String> changed;
+
+        @Option(
                 names = "--header",
                 paramLabel = "NAME=VALUE",
                 description = "Replace all headers. Repeat it for each header. A parked event keeps its other ce.* and"
@@ -83,9 +92,9 @@ final class RepairCommand extends ChangeCommand {
     void check() {
         super.check();
         boolean payloadGiven = payload.file != null || payload.tombstone;
-        boolean headersGiven = headers.named != null || headers.none;
+        boolean headersGiven = headers.changed != null || headers.named != null || headers.none;
         if (!payloadGiven && !headersGiven) {
-            throw bad("nothing to repair; add --payload-file, --tombstone, --header or --no-headers");
+            throw bad("nothing to repair; add --payload-file, --tombstone, --set-header, --header or --no-headers");
         }
         if (payload.file != null && !payload.file.toString().equals("-")) {
             if (!Files.isReadable(payload.file)) {
@@ -117,12 +126,38 @@ final class RepairCommand extends ChangeCommand {
 
     private Repair repair(OutboxOperations operations) {
         Map<String, String> all = headers.none ? Map.of() : headers.named;
+        if (headers.changed != null) {
+            all = withStoredHeaders(operations);
+        }
         if (payload.file == null && !payload.tombstone) {
             return Repair.headers(all);
         }
         Repair repair = payload.tombstone ? Repair.tombstone() : Repair.payload(converted(operations));
         repair = contentType == null ? repair : repair.withContentType(contentType);
         return all == null ? repair : repair.withHeaders(all);
+    }
+
+    private Map<String, String> withStoredHeaders(OutboxOperations operations) {
+        String column = operations.content(id).flatMap(EventContent::headers).orElse(null);
+        Map<String, String> all;
+        try {
+            all = org.eeoutbox.jpa.store.Headers.fromColumn(column);
+        } catch (OutboxStoreException e) {
+            throw bad("the event's headers are damaged; replace them all with --header");
+        }
+        boolean parked = operations
+                .show(id)
+                .flatMap(shown -> ParkingChannel.parse(shown.event().aggregate().channel()))
+                .isPresent();
+        headers.changed.forEach((name, value) -> {
+            // A repair keeps a parked event's metadata unless it is named with an empty value.
+            if (value.isEmpty() && !(parked && ParkingChannel.isMetadata(name))) {
+                all.remove(name);
+            } else {
+                all.put(name, value);
+            }
+        });
+        return all;
     }
 
     /** For an unknown event the repair itself reports and audits the failure. */

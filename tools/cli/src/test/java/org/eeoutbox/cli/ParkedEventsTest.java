@@ -79,6 +79,37 @@ class ParkedEventsTest {
     }
 
     @Test
+    void setHeaderKeepsTheProducersOtherHeaders() throws SQLException {
+        sql.update(
+                "UPDATE outbox_waiting SET headers = ?",
+                "{\"ce.id\":\"7\",\"ce.subject\":\"ann\",\"id\":\"203\",\"trace\":\"1\"}");
+
+        change("repair --yes --set-header customer=acme --set-header trace= --set-header ce.subject= " + COPY);
+
+        assertThat(sql.strings("SELECT headers FROM outbox_waiting"))
+                .containsExactly("{\"ce.id\":\"7\",\"customer\":\"acme\",\"id\":\"203\"}");
+    }
+
+    @Test
+    void setHeaderLeavesDamagedHeadersAlone() throws SQLException {
+        sql.update("UPDATE outbox_waiting SET headers = '{broken'");
+
+        Answer answer = run("repair --reason r --yes --set-header customer=acme " + COPY);
+
+        assertThat(answer.exitCode()).isEqualTo(2);
+        assertThat(answer.err()).contains("replace them all with --header");
+        assertThat(sql.strings("SELECT headers FROM outbox_waiting")).containsExactly("{broken");
+    }
+
+    @Test
+    void aRepairNamesTheHeadersThatItRemoves() throws SQLException {
+        sql.update("UPDATE outbox_waiting SET headers = ?", "{\"ce.id\":\"7\",\"id\":\"203\"}");
+
+        assertThat(run("repair --reason r --yes --header customer=acme " + COPY).out())
+                .contains("headers [ce.id, customer], removed headers [id].");
+    }
+
+    @Test
     void aFilterOnTheOriginalsChannelNamesTheParkedOne() {
         assertThat(run("republish --channel orders --reason r --dry-run").err())
                 .contains("use --channel orders@billing.");
