@@ -101,19 +101,17 @@ class UpgradePagesIT {
     }
 
     private void prepareTheRollback() throws SQLException {
-        shop.schedule("acme/1");
-        UUID copied = shop.schedule("globex/1");
-        UUID own = shop.schedule("sandbox/1");
-        database.sql("UPDATE outbox_waiting SET shard = 0, reason = 'retry', error_kind = 'wrong-store', error = ''"
-                + " WHERE aggregateid = 'globex/1'");
+        shop.schedule("initech/1");
+        shop.schedule("globex/1");
+        String tenants = blocks.remove();
+        assertThat(database.sql(OPERATOR, tenants)).containsExactlyInAnyOrder("initech", "globex");
 
         run(OPERATOR);
-        assertThat(database.sql("SELECT aggregateid FROM outbox_waiting"))
-                .containsExactlyInAnyOrder("globex/1", "sandbox/1");
-        assertThat(run(OPERATOR)).contains(copied.toString()).doesNotContain(own.toString());
+
+        assertThat(database.sql(OPERATOR, tenants)).containsExactly("globex");
     }
 
-    private void checkForDamage() throws SQLException {
+    private void checkForDamage() throws IOException, SQLException {
         UUID processed = shop.published().get(0);
         UUID lost = shop.published().get(1);
         database.sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', '" + processed
@@ -123,10 +121,19 @@ class UpgradePagesIT {
                 .singleElement()
                 .asString()
                 .startsWith(lost + " order 1 ");
-        assertThat(database.sql(OPERATOR, blocks.remove()))
+        assertThat(database.sql(OPERATOR, queryOfTheChangelog()))
                 .singleElement()
                 .asString()
                 .startsWith(processed.toString());
+    }
+
+    private static String queryOfTheChangelog() throws IOException {
+        String changelog = Files.readString(Path.of("../../CHANGELOG.md"));
+        return BLOCK.matcher(changelog.substring(changelog.indexOf("### Effects that batches could lose")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     @Test
