@@ -105,7 +105,7 @@ class GuidesTest {
 
     private static List<String> samples(String guide) throws IOException {
         return GettingStarted.blocks(Files.readString(DOCS.resolve(guide)), "java").stream()
-                .filter(block -> block.startsWith("package shop;"))
+                .filter(block -> block.startsWith("package shop;") && !block.contains("@OutboxTest"))
                 .toList();
     }
 

@@ -1,0 +1,97 @@
+package org.eeoutbox.tests.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.tests.guides.Output.assertThrown;
+import static org.eeoutbox.tests.guides.Tutorial.INVOICES;
+import static org.eeoutbox.tests.guides.Tutorial.ORDER;
+import static org.eeoutbox.tests.guides.Tutorial.TOTAL;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class ContractsGuideTest {
+    @RegisterExtension
+    static final Guide PAGE = new Guide("contracts.md");
+
+    private static final Path RECORDED = Guide.CHECKOUT.resolve("examples/quickstart/outbox-contract.json");
+
+    @TempDir
+    Path folder;
+
+    private Path contract() {
+        return folder.resolve("outbox-contract.json");
+    }
+
+    /** The sample's path is relative to the working directory, which is this module's. */
+    private String inFolder(String text) {
+        return text.replace("outbox-contract.json", contract().toString());
+    }
+
+    private Project shop() throws IOException {
+        return new Project().test(inFolder(PAGE.java("class ContractTest")));
+    }
+
+    private Project withRenamedTotal() throws IOException {
+        Files.copy(RECORDED, contract());
+        return shop().edit("OrderPlaced", "total", "amount").edit("Invoice", "order.total()", "order.amount()");
+    }
+
+    @Test
+    void theSwitchWritesTheFileThatThePageLinksTo() throws Exception {
+        String command = PAGE.block("sh", "mvn").strip();
+        String property = command.substring(command.indexOf("-D") + 2);
+        System.setProperty(property, "");
+        try {
+            shop().runTests();
+        } finally {
+            System.clearProperty(property);
+        }
+
+        assertThat(contract()).hasSameTextualContentAs(RECORDED);
+    }
+
+    @Test
+    void aRenamedFieldFailsTheTest() throws Exception {
+        assertThrown(inFolder(PAGE.block("text", "'total' is gone")), withRenamedTotal()::runTests);
+    }
+
+    @Test
+    void aNewVersionWithAnUpcasterPasses() throws Exception {
+        withRenamedTotal()
+                .java(PAGE.java("version = 2"))
+                .java(PAGE.java("class RenameTotal"))
+                .runTests()
+                .assertPrinted(inFolder(PAGE.block("text", "OUTBOX-355")));
+    }
+
+    @Test
+    void aRenamedConsumerFailsTheTestAndCanKeepItsGroup() throws Exception {
+        Files.copy(RECORDED, contract());
+        Project project = new Project()
+                .edit("Billing", "\"billing\"", "\"invoicing\"")
+                .properties(Tutorial.KAFKA)
+                .properties(PAGE.properties("group.id"));
+        try (Application shop = project.deploy()) {
+            Object sample = shop.create("OrderPlaced", ORDER, TOTAL);
+
+            assertThrown(
+                    PAGE.block("text", "'invoicing' is new"),
+                    () -> shop.outbox().assertContract(contract(), sample));
+            shop.assertPrinted("INFO OUTBOX-320 …'billing.orders'…");
+        }
+    }
+
+    @Test
+    void aConsumerLogsARenamedField() throws Exception {
+        try (Application shop = withRenamedTotal().deploy()) {
+            shop.outbox().receive("orders", "order.placed", "{\"orderId\":\"" + ORDER + "\",\"total\":19.99}");
+
+            shop.assertRows(INVOICES, "null");
+            shop.assertPrinted(PAGE.block("text", "OUTBOX-353"));
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package org.eeoutbox.tests.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class FailuresGuideTest {
+    @RegisterExtension
+    static final Guide PAGE = new Guide("failures.md")
+            .notRun("ON CONFLICT", "It is PostgreSQL's syntax, for a table that the tutorial does not have.");
+
+    /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */
+    private static Project shop() throws IOException {
+        return new Project()
+                .without("Orders")
+                .properties(PAGE.properties("on-failure"))
+                .properties(Tutorial.SHORT_DELAYS)
+                .java("""
+                        @Outboxed(aggregate = "order", type = "item.ordered", channel = "orders")
+                        public record ItemOrdered(@AggregateId long orderId, String item) {}
+                        """)
+                .java("""
+                        @Entity
+                        public class Effect {
+                            @Id @GeneratedValue(strategy = GenerationType.IDENTITY) long id;
+                            String consumer;
+                            String item;
+
+                            public Effect() {}
+                            Effect(String consumer, ItemOrdered event) { this.consumer = consumer; item = event.item(); }
+                        }
+                        """)
+                .java("""
+                        @ApplicationScoped
+                        public class Billing {
+                            @PersistenceContext EntityManager em;
+                            volatile boolean fixed;
+
+                            public void fix() { fixed = true; }
+
+                            @Incoming("orders") @Idempotent("billing")
+                            public void on(ItemOrdered event) throws InterruptedException {
+                                em.persist(new Effect("billing", event));
+                                if (!fixed && event.item().equals("tea")) throw new IllegalStateException("No tax rate for tea");
+                                if (!fixed && event.item().equals("slow")) Thread.sleep(Long.MAX_VALUE);
+                            }
+                        }
+                        """)
+                .java("""
+                        @ApplicationScoped
+                        public class Shipping {
+                            @PersistenceContext EntityManager em;
+
+                            @Incoming("orders") @Idempotent("shipping")
+                            public void on(ItemOrdered event) { em.persist(new Effect("shipping", event)); }
+                        }
+                        """);
+    }
+
+    private static String itemsOf(String consumer) {
+        return "SELECT item FROM effect WHERE consumer = '" + consumer + "' ORDER BY id";
+    }
+
+    @Test
+    void theIncidentGoesAsPrinted() throws Exception {
+        try (Application shop =
+                shop().properties("outbox.consumer.orders.attempts.max=3").deploy()) {
+            shop.fire(shop.create("ItemOrdered", 42, "tea"), shop.create("ItemOrdered", 42, "cups"));
+            shop.startNode();
+
+            shop.assertPrinted(PAGE.block("text", "OUTBOX-334"));
+            shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
+            shop.assertSession(PAGE.block("console", "degraded"));
+            shop.assertSession(PAGE.block("console", "outboxctl find"));
+            assertThat(shop.outboxctl(PAGE.block("sh", "--state waiting"))).containsPattern("order 42 +2 ");
+            shop.assertRows(itemsOf("shipping"), "tea", "cups");
+            shop.assertRows(itemsOf("billing"));
+
+            shop.call("Billing", "fix");
+            shop.assertSession(PAGE.block("console", "outboxctl republish"));
+
+            shop.assertRows(itemsOf("billing"), "tea", "cups");
+            shop.assertRows(itemsOf("shipping"), "tea", "cups");
+            shop.assertSession(PAGE.block("console", "orders@billing   ok"));
+        }
+    }
+
+    @Test
+    void aHangingCallIsLoggedAndInterrupted() throws Exception {
+        Project project = shop().without("Shipping")
+                .properties("outbox.consumer.orders.slow-after=100ms\noutbox.consumer.orders.timeout=1s");
+        try (Application shop = project.deploy()) {
+            shop.fire(shop.create("ItemOrdered", 42, "slow"));
+            shop.startNode();
+
+            // The times are shorter here, and the stack frames depend on the JDK.
+            shop.assertPrinted(PAGE.block("text", "OUTBOX-332")
+                    .replace("for 5 s", "for … s")
+                    .replaceFirst("at java.*\\.on\\(Billing.java:\\d+", "at …shop.Billing.on(Billing.java:…"));
+            shop.assertPrinted(PAGE.block("text", "CallTimeoutException").replace("PT6S", "PT1S"));
+            shop.call("Billing", "fix");
+            shop.assertRows(itemsOf("billing"), "slow");
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.eeoutbox.tests.guides;
+
+import static org.eeoutbox.tests.guides.Tutorial.INVOICES;
+import static org.eeoutbox.tests.guides.Tutorial.ORDER;
+import static org.eeoutbox.tests.guides.Tutorial.TOTAL;
+
+import java.io.IOException;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class InboxGuideTest {
+    @RegisterExtension
+    static final Guide PAGE = new Guide("inbox.md");
+
+    /** Events can only be out of order if they come through a broker. */
+    private static Project consumingService() throws IOException {
+        return new Project()
+                .without("Orders")
+                .java(PAGE.java("class Billing"))
+                .java("@ConsumedEvent(type = \"order.placed\") public record OrderPlaced(BigDecimal total) {}")
+                .properties(Guide.quote("consuming.md", "properties", "bootstrap.servers"));
+    }
+
+    @Test
+    void aRedeliveredEventTakesEffectOnce() throws Exception {
+        Project project = new Project().java(PAGE.java("class Billing")).properties(PAGE.properties("retention"));
+        try (Application shop = project.deploy()) {
+            shop.fire(shop.create("OrderPlaced", ORDER, TOTAL));
+            shop.outbox().relay();
+            shop.outbox().redeliver();
+
+            shop.assertRows(INVOICES, "19.99");
+            shop.assertPrinted(PAGE.block("text", "OUTBOX-304"));
+            shop.assertSession(PAGE.block("console", "outboxctl inspect"));
+        }
+    }
+
+    @Test
+    void anEventThatIsOutOfOrderIsLoggedAndProcessed() throws Exception {
+        try (Application billing = consumingService().deploy()) {
+            billing.startNode().receive("orders", event("7", 1), event("7", 2), event("7", 4));
+
+            billing.assertRows(INVOICES, "1.00", "2.00", "4.00");
+            billing.assertPrinted(PAGE.block("text", "OUTBOX-301"));
+        }
+    }
+
+    @Test
+    void aRejectedEventWaitsForItsPredecessorOrForARepair() throws Exception {
+        Project project =
+                consumingService().properties(PAGE.properties("order=reject")).properties("outbox.attempts.max=1");
+        try (Application billing = project.deploy()) {
+            Node node = billing.startNode();
+            node.receive("orders", event("7", 1), event("7", 2), event("7", 4));
+            String copy = billing.quarantined();
+            billing.assertRows(INVOICES, "1.00", "2.00");
+
+            node.receive("orders", event("7", 3));
+            billing.assertRows(INVOICES, "1.00", "2.00", "3.00");
+            billing.outboxctl("outboxctl republish " + copy + " --reason late");
+            billing.assertRows(INVOICES, "1.00", "2.00", "3.00", "4.00");
+
+            billing.execute("DELETE FROM invoice");
+            node.receive("orders", event("8", 1), event("8", 2), event("8", 4));
+            billing.outboxctl(PAGE.block("sh", "outboxctl repair").replace("COPY", billing.quarantined()));
+            billing.assertRows(INVOICES, "1.00", "2.00", "4.00");
+        }
+    }
+
+    /** Its total is its sequence. */
+    private static Node.KafkaRecord event(String order, int sequence) {
+        String headers = "ce_specversion 1.0 ce_id %s ce_source /shop ce_type order.placed ce_schemaversion 1"
+                + " ce_aggregatetype order ce_subject %s ce_sequence %d ce_previoussequence %d";
+        return Node.record(
+                "orders",
+                order,
+                "{\"total\":" + sequence + "}",
+                headers.formatted(UUID.randomUUID(), order, sequence, sequence - 1)
+                        .split(" ", -1));
+    }
+}

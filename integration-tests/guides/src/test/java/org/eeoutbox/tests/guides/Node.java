@@ -1,0 +1,135 @@
+package org.eeoutbox.tests.guides;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.inject.Instance;
+import java.lang.reflect.Constructor;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SubmissionPublisher;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Header;
+import org.eeoutbox.internal.consumer.RecordMetadata.Place;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.engine.Relay;
+import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.spi.OutboxStore;
+import org.reactivestreams.FlowAdapters;
+
+/**
+ * The relay and the delivery engine in the background, wired as on a server. It has what the kit's {@code relay()} leaves out:
+ * delays, timeouts, batches, the relay's log, and Kafka records that are no CloudEvents.
+ */
+final class Node {
+
+    /** A null value is a tombstone. */
+    record KafkaRecord(String topic, String key, String value, List<Header> headers) {}
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Map<String, SubmissionPublisher<Message<?>>> connectors = new HashMap<>();
+    private final AtomicInteger acked = new AtomicInteger();
+    private final DeliveryEngine engine;
+    private final Relay relay;
+    private final Future<?> heartbeat;
+    private long offset;
+
+    Node(Instance<Object> beans) throws ReflectiveOperationException {
+        ChannelExtension channels = beans.select(ChannelExtension.class).get();
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        WorkerThreads threads = task -> {
+            Thread thread = new Thread(task);
+            thread.setDaemon(true);
+            thread.setContextClassLoader(loader);
+            return thread;
+        };
+        engine = channels.consumers().engine(beans, threads).orElseThrow();
+        relay = new Relay(
+                beans.select(OutboxStore.class).get(),
+                engine.publisher(channels.publisher(beans)),
+                channels.channels(),
+                channels.settings().orElseThrow().relay(),
+                new RelayRuntime(threads, System::nanoTime, Math::random, channels.classifier(beans), List.of(log())));
+        relay.start();
+        engine.start();
+        heartbeat = timer.scheduleWithFixedDelay(relay::heartbeat, 0, 20, TimeUnit.MILLISECONDS);
+    }
+
+    private static RelayListener log() throws ReflectiveOperationException {
+        Constructor<?> constructor =
+                Class.forName("org.eeoutbox.relay.ejb.LoggingListener").getDeclaredConstructor(LongSupplier.class);
+        constructor.setAccessible(true);
+        return (RelayListener) constructor.newInstance((LongSupplier) System::nanoTime);
+    }
+
+    /** The headers are names and values in turn. */
+    static KafkaRecord record(String topic, String key, String value, String... headers) {
+        List<Header> all = new ArrayList<>();
+        for (int i = 0; i < headers.length; i += 2) {
+            all.add(new Header(headers[i], headers[i + 1].getBytes(UTF_8)));
+        }
+        return new KafkaRecord(topic, key, value, all);
+    }
+
+    /** Offers records as a connector does. They are in partition 0, with offsets from 0. */
+    void receive(String channel, KafkaRecord... records) {
+        SubmissionPublisher<Message<?>> connector = connectors.computeIfAbsent(channel, name -> {
+            SubmissionPublisher<Message<?>> created = new SubmissionPublisher<>();
+            engine.subscribe(name, FlowAdapters.toPublisher(created));
+            // The engine subscribes on a thread of its own, and would miss what is submitted earlier.
+            Application.waiting().until(created::hasSubscribers);
+            return created;
+        });
+        for (KafkaRecord each : records) {
+            RecordMetadata metadata = RecordMetadata.ofKafka(
+                    new Place(each.topic(), 0, offset++, 0), each.key().getBytes(UTF_8), each.headers());
+            connector.submit(message(each.value(), metadata));
+        }
+    }
+
+    /** How many of the received records have been acked. */
+    int acked() {
+        return acked.get();
+    }
+
+    private Message<Object> message(String value, RecordMetadata metadata) {
+        return new Message<>() {
+            @Override
+            public Object getPayload() {
+                return value == null ? null : value.getBytes(UTF_8);
+            }
+
+            @Override
+            public CompletionStage<Void> ack() {
+                acked.incrementAndGet();
+                return CompletableFuture.completedStage(null);
+            }
+
+            @Override
+            public <C> C unwrap(Class<C> type) {
+                return type.cast(metadata);
+            }
+        };
+    }
+
+    void stop() {
+        heartbeat.cancel(false);
+        timer.shutdown();
+        Duration grace = Duration.ofSeconds(10);
+        engine.stop(grace, () -> relay.stop(grace));
+    }
+}

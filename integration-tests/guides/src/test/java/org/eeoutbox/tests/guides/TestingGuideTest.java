@@ -1,0 +1,83 @@
+package org.eeoutbox.tests.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class TestingGuideTest {
+    @RegisterExtension
+    static final Guide PAGE = new Guide("testing.md");
+
+    @Test
+    void theDependencyIsThatOfTheTutorial() {
+        assertThat(Guide.read("examples/quickstart/pom.xml"))
+                .containsIgnoringWhitespaces(PAGE.block("xml", "outbox-testing"));
+    }
+
+    /** The first test passes with the mailer too, so one project serves all. */
+    @Test
+    void theSamplesPass() throws Exception {
+        Output output = new Project()
+                .java(Guide.quote("retries.md", "java", "class Mailer"))
+                .properties(Guide.quote("retries.md", "properties", "on-failure"))
+                .java("""
+                        @ApplicationScoped
+                        public class HttpMailProvider implements Mailer.MailProvider {
+                            public int send(OrderPlaced order) { return 200; }
+                        }
+                        """)
+                .test(Tutorial.FAKE_MAIL_PROVIDER)
+                .test(PAGE.java("class OrdersTest"))
+                .test("""
+                        %s
+                        class MailerTest {
+                            @Inject Orders orders;
+                            @Inject FakeMailProvider provider;
+
+                            @Test void outageAndParking(TestOutbox outbox) {
+                                %s
+                                %s
+                            }
+
+                            @Test void failure(TestOutbox outbox) {
+                                provider.respondWith(503);
+                                orders.place(TEN);
+                                System.out.println(org.assertj.core.api.Assertions.catchThrowable(outbox::relay));
+                            }
+                        }
+                        """, PAGE.java("exclude ="), PAGE.java("failChannel"), PAGE.java("enableParking"))
+                .runTests();
+
+        output.assertPrinted(PAGE.block("text", "ConsumerFailedException"));
+    }
+
+    @Test
+    void theSampleForTenantsPasses() throws Exception {
+        new Project()
+                .java("""
+                        @ApplicationScoped
+                        public class ShopTenants implements Tenants {
+                            static final ThreadLocal<String> CURRENT = new ThreadLocal<>();
+
+                            public Optional<String> current() { return Optional.ofNullable(CURRENT.get()); }
+                            public boolean exists(String tenant) { return true; }
+
+                            public void runAs(String tenant, Runnable call) {
+                                String before = CURRENT.get();
+                                CURRENT.set(tenant);
+                                try { call.run(); } finally { CURRENT.set(before); }
+                            }
+                        }
+                        """)
+                .edit("Invoice", "public long id;", "public long id; public String tenant = ShopTenants.CURRENT.get();")
+                .edit(
+                        "Orders",
+                        "FROM Invoice i\", Invoice.class)",
+                        "FROM Invoice i WHERE i.tenant = ?1\", Invoice.class).setParameter(1, ShopTenants.CURRENT.get())")
+                .test(
+                        "@OutboxTest class TenantsTest { @Inject Orders orders; @Test void tenants(TestOutbox outbox) { %s } }",
+                        PAGE.java("forTenant"))
+                .runTests();
+    }
+}
