@@ -16,6 +16,8 @@ class BatchesGuideTest {
         return new Project()
                 .java(PAGE.java("class Billing"))
                 .properties(PAGE.properties("batch-size"))
+                // Batches would otherwise shrink on a slow machine.
+                .properties("outbox.consumer.orders.slow-after=1h")
                 .edit("Invoice", "static Invoice of(OrderPlaced order) {", """
                         public String transactionKey = "";
 

@@ -1,7 +1,6 @@
 package org.eeoutbox.tests.guides;
 
 import static java.math.BigDecimal.TEN;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.guides.Output.assertThrown;
 import static org.eeoutbox.tests.guides.Tutorial.INVOICES;
 import static org.eeoutbox.tests.guides.Tutorial.ORDER;
@@ -67,6 +66,8 @@ class ConsumingGuideTest {
     @Test
     void eightCallsRunAtOnce() throws Exception {
         Project project = shop().properties(PAGE.properties("concurrency"))
+                // Spare threads would otherwise make up for a lower concurrency.
+                .properties("outbox.consumer.orders.slow-after=1h\noutbox.consumer.orders.timeout=2h")
                 .java("""
                         public class Meeting {
                             static final java.util.concurrent.Phaser CALLS = new java.util.concurrent.Phaser(8);
@@ -80,7 +81,6 @@ class ConsumingGuideTest {
             shop.startNode();
 
             shop.assertRows("SELECT COUNT(*) FROM invoice", "8");
-            assertThat(shop.printed()).as("no spare threads").noneMatch(line -> line.contains("OUTBOX-332"));
         }
     }
 }

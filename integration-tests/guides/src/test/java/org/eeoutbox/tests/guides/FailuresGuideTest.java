@@ -95,10 +95,10 @@ class FailuresGuideTest {
             shop.fire(shop.create("ItemOrdered", 42, "slow"));
             shop.startNode();
 
-            // The times are shorter here, and the stack frames depend on the JDK.
+            // The times are shorter here, and the line that the call has reached depends on the machine.
             shop.assertPrinted(PAGE.block("text", "OUTBOX-332")
                     .replace("for 5 s", "for … s")
-                    .replaceFirst("at java.*\\.on\\(Billing.java:\\d+", "at …shop.Billing.on(Billing.java:…"));
+                    .replaceFirst("at java.*\\)\\.", "at …."));
             shop.assertPrinted(PAGE.block("text", "CallTimeoutException").replace("PT6S", "PT1S"));
             shop.call("Billing", "fix");
             shop.assertRows(itemsOf("billing"), "slow");

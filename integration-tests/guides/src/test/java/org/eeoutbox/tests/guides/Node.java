@@ -16,7 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.RecordMetadata;
@@ -42,7 +41,6 @@ final class Node {
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, SubmissionPublisher<Message<?>>> connectors = new HashMap<>();
-    private final AtomicInteger acked = new AtomicInteger();
     private final DeliveryEngine engine;
     private final Relay relay;
     private final Future<?> heartbeat;
@@ -101,12 +99,7 @@ final class Node {
         }
     }
 
-    /** How many of the received records have been acked. */
-    int acked() {
-        return acked.get();
-    }
-
-    private Message<Object> message(String value, RecordMetadata metadata) {
+    private static Message<Object> message(String value, RecordMetadata metadata) {
         return new Message<>() {
             @Override
             public Object getPayload() {
@@ -115,7 +108,6 @@ final class Node {
 
             @Override
             public CompletionStage<Void> ack() {
-                acked.incrementAndGet();
                 return CompletableFuture.completedStage(null);
             }
 

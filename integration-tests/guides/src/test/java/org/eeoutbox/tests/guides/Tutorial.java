@@ -30,7 +30,7 @@ final class Tutorial {
                 private volatile int status = 200;
                 private volatile RuntimeException failure;
 
-                public void respondWith(int status) { this.status = status; }
+                public void respondWith(int status) { this.status = status; failure = null; }
                 public void failWith(RuntimeException failure) { this.failure = failure; }
 
                 public int send(OrderPlaced order) {
