@@ -19,13 +19,8 @@ class EveryGuideTest {
 
     /** The guides that need a server, a broker or an example's project, each with the module and the test that runs it. */
     private static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            Map.entry("tenants.md", "integration-tests/tenants WildFlyIT"),
-            Map.entry("tenants/column.md", "integration-tests/tenants WildFlyIT"),
             Map.entry("tenants/schema.md", "integration-tests/tenants WildFlyIT"),
             Map.entry("tenants/database.md", "integration-tests/tenants WildFlyIT"),
-            Map.entry("tenants/row-security.md", "integration-tests/tenants WildFlyIT"),
-            Map.entry("tenants/timers.md", "integration-tests/tenants WildFlyIT"),
-            Map.entry("tenants/state.md", "integration-tests/tenants WildFlyIT"),
             Map.entry("tenants/moving.md", "integration-tests/tenants CopiedDatabaseIT"),
             Map.entry("scheduling.md", "examples/recipes SchedulingGuideTest"),
             Map.entry("recipes.md", "examples/recipes RecipePagesTest"),
@@ -33,15 +28,8 @@ class EveryGuideTest {
             Map.entry("recipes/recurring-event.md", "examples/recipes RecipePagesTest"),
             Map.entry("recipes/idempotency-key.md", "examples/recipes RecipePagesTest"),
             Map.entry("recipes/last-attempt.md", "examples/recipes RecipePagesTest"),
-            Map.entry("brokers/kafka.md", "integration-tests/channels OutboxKafkaChannelIT"),
-            Map.entry("brokers/kafka-consuming.md", "integration-tests/channels OutboxKafkaChannelIT"),
-            Map.entry("brokers/kafka-security.md", "integration-tests/production SecuredKafkaIT"),
-            Map.entry("brokers/jms.md", "connectors/jms WildFlyIT"),
-            Map.entry("brokers/rabbitmq.md", "connectors/rabbitmq RabbitConnectorIT"),
-            Map.entry("brokers/amqp.md", "integration-tests/channels AmqpChannelIT"),
-            Map.entry("schema-registries.md", "integration-tests/formats SchemaRegistryIT"),
-            Map.entry("cdc.md", "outbox-ra/adapter SlotIT"),
-            Map.entry("debezium.md", "integration-tests/debezium DebeziumIT"));
+            Map.entry("schema-registries.md", "integration-tests/formats RegistryPageTest"),
+            Map.entry("cdc.md", "outbox-ra/adapter CdcPageTest"));
 
     @Test
     void everyGuideIsRunHereOrByANamedTest() {
