@@ -36,6 +36,7 @@ class RegistryPageTest {
         AvroFormat avro = new AvroFormat();
 
         try (var serializer = (Serializer<Object>) Class.forName(outgoing.get("value.serializer"))
+                        .asSubclass(Serializer.class)
                         .getConstructor()
                         .newInstance();
                 var consumer = new ConsumingChannel(attributes("mp.messaging.incoming.orders."))) {
