@@ -85,6 +85,7 @@ public class ValueMismatchTest {
 
     public record Item(@JsonbProperty("qty") int quantity) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // Users write such events.
     public record Transfer(
             long cents,
             Integer count,
