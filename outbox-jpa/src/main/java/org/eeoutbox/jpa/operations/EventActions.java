@@ -133,16 +133,17 @@ final class EventActions {
             changes.add("content type " + type);
         });
         if (repair.headers().isPresent()) {
-            Map<String, String> merged = new ParkedCopies(session.sql())
-                    .repairedHeaders(row.get().info(), repair.headers().get());
-            merged = new RepairedTenant(session.sql(), tenants, row.get().info()).addTo(merged);
+            Optional<String> column = Finder.content(session.sql(), id).flatMap(EventContent::headers);
+            Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
+            Map<String, String> merged = ParkedCopies.repairedHeaders(
+                    row.get().info(), stored, repair.headers().get());
+            merged = new RepairedTenant(session.sql(), tenants, row.get().info()).addTo(merged, column);
             // Checks their size again.
             Map<String, String> headers = Repair.headers(merged).headers().orElseThrow();
             assignments.add("headers = ?");
             values.add(Headers.toColumn(headers));
             changes.add("headers " + headers.keySet());
-            Set<String> removed =
-                    new TreeSet<>(new ParkedCopies(session.sql()).headers(id).keySet());
+            Set<String> removed = new TreeSet<>(stored.keySet());
             removed.removeAll(headers.keySet());
             if (!removed.isEmpty()) {
                 changes.add("removed headers " + removed);

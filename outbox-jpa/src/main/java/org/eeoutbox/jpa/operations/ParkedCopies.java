@@ -107,11 +107,11 @@ record ParkedCopies(Sql sql) {
      * The headers to store for a repair. Without its attributes a parked event would reach no consumer method, so they stay
      * unless the repair replaces them, or removes them by an empty value.
      */
-    Map<String, String> repairedHeaders(EventInfo event, Map<String, String> given) throws SQLException {
+    static Map<String, String> repairedHeaders(EventInfo event, Map<String, String> stored, Map<String, String> given) {
         if (!isParked(event)) {
             return given;
         }
-        Map<String, String> headers = new TreeMap<>(headers(event.id()));
+        Map<String, String> headers = new TreeMap<>(stored);
         headers.keySet().removeIf(name -> !ParkingChannel.isMetadata(name));
         headers.putAll(given);
         given.forEach((name, value) -> {
@@ -123,7 +123,7 @@ record ParkedCopies(Sql sql) {
     }
 
     /** Damaged headers must not keep an operator from the event. */
-    Map<String, String> headers(UUID id) throws SQLException {
+    private Map<String, String> headers(UUID id) throws SQLException {
         return Headers.fromDamagedColumn(
                 Finder.content(sql, id).flatMap(EventContent::headers).orElse(null));
     }

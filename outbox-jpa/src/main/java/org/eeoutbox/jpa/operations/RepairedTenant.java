@@ -10,7 +10,6 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
-import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,8 +23,7 @@ record RepairedTenant(Sql sql, TenantUse tenants, EventInfo event) {
     private static final String OF_COPY = "ce." + TenantNames.ATTRIBUTE;
 
     /** Returns the headers to store, or throws an {@link OutboxOperationException} if they name another tenant. */
-    Map<String, String> addTo(Map<String, String> given) throws SQLException {
-        Optional<String> column = Finder.content(sql, event.id()).flatMap(EventContent::headers);
+    Map<String, String> addTo(Map<String, String> given, Optional<String> column) throws SQLException {
         Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
         boolean parked = ParkedCopies.isParked(event);
         String id = event.aggregate().id();

@@ -55,13 +55,11 @@ public final class JsonbPayloadReader {
             new MismatchSearch(plain).walk(json, type);
             throw e;
         }
-        if (plan(type)
-                .truncatable
-                .filter(suspects -> suspects.matcher(json).find())
-                .isPresent()) {
+        ReadPlan plan = plan(type);
+        if (plan.truncatable.filter(suspects -> suspects.matcher(json).find()).isPresent()) {
             new TruncationSearch().walk(json, type);
         }
-        Map<String, Class<?>> doubtful = plan(type).doubtful;
+        Map<String, Class<?>> doubtful = plan.doubtful;
         if (event != null && !doubtful.isEmpty()) {
             // Only the values tell a lost property from a constant, or from one that a constructor derives.
             Object received = plain.fromJson(json, Object.class);
