@@ -11,18 +11,25 @@ import org.eeoutbox.OutboxMessage;
 /** What to put in the place of an event's content. What is not named stays. Immutable. */
 public final class Repair {
 
-    private static final Repair NOTHING = new Repair(false, null, null, null);
+    private static final Repair NOTHING = new Repair(false, null, null, null, Map.of());
 
     private final boolean payloadChanges;
     private final byte[] payload;
     private final String contentType;
     private final Map<String, String> headers;
+    private final Map<String, String> headerChanges;
 
-    private Repair(boolean payloadChanges, byte[] payload, String contentType, Map<String, String> headers) {
+    private Repair(
+            boolean payloadChanges,
+            byte[] payload,
+            String contentType,
+            Map<String, String> headers,
+            Map<String, String> headerChanges) {
         this.payloadChanges = payloadChanges;
         this.payload = payload;
         this.contentType = contentType;
         this.headers = headers;
+        this.headerChanges = headerChanges;
     }
 
     /**
@@ -32,7 +39,7 @@ public final class Repair {
      * @return to be completed
      */
     public static Repair payload(byte[] payload) {
-        return new Repair(true, payload.clone(), null, null);
+        return new Repair(true, payload.clone(), null, null, Map.of());
     }
 
     /**
@@ -41,7 +48,7 @@ public final class Repair {
      * @return to be completed
      */
     public static Repair tombstone() {
-        return new Repair(true, null, null, null);
+        return new Repair(true, null, null, null, Map.of());
     }
 
     /**
@@ -56,6 +63,17 @@ public final class Repair {
     }
 
     /**
+     * Adds, changes or removes some headers, and keeps the others.
+     *
+     * @param changes values by name; an empty value removes the header
+     * @return to be completed
+     * @throws org.eeoutbox.OutboxMessageException if a header is not acceptable, or all together are too long
+     */
+    public static Repair headerChanges(Map<String, String> changes) {
+        return NOTHING.withHeaderChanges(changes);
+    }
+
+    /**
      * Another media type too.
      *
      * @param contentType such as {@code application/json}
@@ -67,7 +85,7 @@ public final class Repair {
                 .type("repaired")
                 .contentType(contentType)
                 .build();
-        return new Repair(payloadChanges, payload, checked.contentType(), headers);
+        return new Repair(payloadChanges, payload, checked.contentType(), headers, headerChanges);
     }
 
     /**
@@ -78,11 +96,27 @@ public final class Repair {
      * @throws org.eeoutbox.OutboxMessageException if a header is not acceptable, or all together are too long
      */
     public Repair withHeaders(Map<String, String> headers) {
+        return new Repair(payloadChanges, payload, contentType, checked(headers), headerChanges);
+    }
+
+    /**
+     * Changes some headers too. The changes apply to the headers that the event has when it is repaired, or to those
+     * given to {@link #withHeaders}. The repair is rejected if they would apply to headers that cannot be read.
+     *
+     * @param changes values by name; an empty value removes the header
+     * @return a repair that does this as well
+     * @throws org.eeoutbox.OutboxMessageException if a header is not acceptable, or all together are too long
+     */
+    public Repair withHeaderChanges(Map<String, String> changes) {
+        return new Repair(payloadChanges, payload, contentType, headers, checked(changes));
+    }
+
+    private static Map<String, String> checked(Map<String, String> headers) {
         OutboxMessage.Builder checked =
                 OutboxMessage.about("repaired", "repaired").type("repaired");
         requireNonNull(headers, "headers").forEach(checked::header);
         checked.build();
-        return new Repair(payloadChanges, payload, contentType, Collections.unmodifiableMap(new TreeMap<>(headers)));
+        return Collections.unmodifiableMap(new TreeMap<>(headers));
     }
 
     /**
@@ -115,9 +149,18 @@ public final class Repair {
     /**
      * The new headers.
      *
-     * @return unmodifiable; empty if they stay
+     * @return unmodifiable; empty if they stay, apart from {@link #headerChanges()}
      */
     public Optional<Map<String, String>> headers() {
         return Optional.ofNullable(headers);
+    }
+
+    /**
+     * The headers to add or change, and with an empty value those to remove.
+     *
+     * @return unmodifiable; may be empty
+     */
+    public Map<String, String> headerChanges() {
+        return headerChanges;
     }
 }

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.ScheduledEvents;
@@ -132,14 +135,18 @@ final class EventActions {
             values.add(type);
             changes.add("content type " + type);
         });
-        if (repair.headers().isPresent()) {
+        if (repair.headers().isPresent() || !repair.headerChanges().isEmpty()) {
             Optional<String> column = Finder.content(session.sql(), id).flatMap(EventContent::headers);
             Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
-            Map<String, String> merged = ParkedCopies.repairedHeaders(
-                    row.get().info(), stored, repair.headers().get());
-            merged = new RepairedTenant(session.sql(), tenants, row.get().info()).addTo(merged, column);
+            Map<String, String> merged = new TreeMap<>(repair.headers()
+                    .map(given -> ParkedCopies.repairedHeaders(row.get().info(), stored, given))
+                    .orElseGet(() -> intactHeaders(id, column)));
+            merged.putAll(repair.headerChanges());
+            repair.headerChanges().keySet().forEach(name -> merged.remove(name, ""));
+            Map<String, String> withTenant =
+                    new RepairedTenant(session.sql(), tenants, row.get().info()).addTo(merged, column);
             // Checks their size again.
-            Map<String, String> headers = Repair.headers(merged).headers().orElseThrow();
+            Map<String, String> headers = Repair.headers(withTenant).headers().orElseThrow();
             assignments.add("headers = ?");
             values.add(Headers.toColumn(headers));
             changes.add("headers " + headers.keySet());
@@ -158,6 +165,15 @@ final class EventActions {
         }
         session.transitions(row.get().shardId()).announceRepair();
         return done(row.get(), "Event " + id + " was repaired: " + String.join(", ", changes) + ".");
+    }
+
+    private static Map<String, String> intactHeaders(UUID id, Optional<String> column) {
+        try {
+            return Headers.fromColumn(column.orElse(null));
+        } catch (OutboxStoreException e) {
+            throw new OutboxOperationException(
+                    "The headers of event " + id + " are damaged; replace them all with --header or Repair.headers.");
+        }
     }
 
     private static boolean labelsClearTextAsEncrypted(Repair repair, EventContent stored) {

@@ -237,6 +237,19 @@ abstract class TenantContract extends LocalRowContract {
     }
 
     @Test
+    void changesOfHeadersKeepTheOthersAndTheTenant() throws SQLException {
+        UUID id = quarantine("acme", "42").id();
+
+        operations.repair(id, Repair.headers(Map.of("trace", "1")).withHeaderChanges(Map.of("region", "eu")), WHY);
+        operations.repair(id, Repair.headerChanges(Map.of("plan", "gold", "trace", "", "outboxtenant", "")), WHY);
+        operations.republish(id, WHY);
+
+        assertThat(deliver("orders").get(0).message().headers())
+                .containsAllEntriesOf(Map.of("region", "eu", "plan", "gold", "outboxtenant", "acme"))
+                .doesNotContainKey("trace");
+    }
+
+    @Test
     void aRepairCannotNameAnotherTenant() throws SQLException {
         UUID ofAcme = label("outbox_event", tables.pending(event("acme", "42")), "acme")
                 .id();

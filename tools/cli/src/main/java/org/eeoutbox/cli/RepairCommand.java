@@ -7,9 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.consumer.ParkingChannel;
-import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
@@ -126,38 +123,13 @@ final class RepairCommand extends ChangeCommand {
 
     private Repair repair(OutboxOperations operations) {
         Map<String, String> all = headers.none ? Map.of() : headers.named;
-        if (headers.changed != null) {
-            all = withStoredHeaders(operations);
-        }
+        Map<String, String> changes = headers.changed == null ? Map.of() : headers.changed;
         if (payload.file == null && !payload.tombstone) {
-            return Repair.headers(all);
+            return all == null ? Repair.headerChanges(changes) : Repair.headers(all);
         }
         Repair repair = payload.tombstone ? Repair.tombstone() : Repair.payload(converted(operations));
         repair = contentType == null ? repair : repair.withContentType(contentType);
-        return all == null ? repair : repair.withHeaders(all);
-    }
-
-    private Map<String, String> withStoredHeaders(OutboxOperations operations) {
-        String column = operations.content(id).flatMap(EventContent::headers).orElse(null);
-        Map<String, String> all;
-        try {
-            all = org.eeoutbox.jpa.store.Headers.fromColumn(column);
-        } catch (OutboxStoreException e) {
-            throw bad("the event's headers are damaged; replace them all with --header");
-        }
-        boolean parked = operations
-                .show(id)
-                .flatMap(shown -> ParkingChannel.parse(shown.event().aggregate().channel()))
-                .isPresent();
-        headers.changed.forEach((name, value) -> {
-            // A repair keeps a parked event's metadata unless it is named with an empty value.
-            if (value.isEmpty() && !(parked && ParkingChannel.isMetadata(name))) {
-                all.remove(name);
-            } else {
-                all.put(name, value);
-            }
-        });
-        return all;
+        return all == null ? repair.withHeaderChanges(changes) : repair.withHeaders(all);
     }
 
     /** For an unknown event the repair itself reports and audits the failure. */

@@ -1,7 +1,10 @@
 package org.eeoutbox.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
@@ -88,6 +91,26 @@ class ParkedEventsTest {
 
         assertThat(sql.strings("SELECT headers FROM outbox_waiting"))
                 .containsExactly("{\"ce.id\":\"7\",\"customer\":\"acme\",\"id\":\"203\"}");
+    }
+
+    @Test
+    void setHeaderKeepsWhatAnotherRepairSetMeanwhile() throws SQLException {
+        sql.update("UPDATE outbox_waiting SET headers = ?", "{\"ce.id\":\"7\"}");
+        InputStream original = System.in;
+        System.setIn(new ByteArrayInputStream("{}".getBytes(UTF_8)) {
+            @Override
+            public void close() {
+                change("repair --yes --set-header region=eu " + COPY);
+            }
+        });
+        try {
+            change("repair --yes --set-header customer=acme --payload-file - " + COPY);
+        } finally {
+            System.setIn(original);
+        }
+
+        assertThat(sql.strings("SELECT headers FROM outbox_waiting"))
+                .containsExactly("{\"ce.id\":\"7\",\"customer\":\"acme\",\"region\":\"eu\"}");
     }
 
     @Test
