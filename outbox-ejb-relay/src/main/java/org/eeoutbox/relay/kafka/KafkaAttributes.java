@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.eeoutbox.relay.smallrye.DeclaredAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.KnownAttributes;
@@ -31,8 +29,8 @@ final class KafkaAttributes {
     private KafkaAttributes() {}
 
     static KnownAttributes of(String connector, Map<String, String> configured) {
-        Set<String> outgoing = ofClient(ProducerConfig.configNames(), "serializer");
-        Set<String> incoming = ofClient(ConsumerConfig.configNames(), "deserializer");
+        Set<String> outgoing = ofClient(ClientDefinitions.producer().names(), "serializer");
+        Set<String> incoming = ofClient(ClientDefinitions.consumer().names(), "deserializer");
         outgoing.add(DestinationTemplate.ATTRIBUTE);
         incoming.addAll(List.of("topics", "pattern"));
         boolean complete = configured.entrySet().stream()

@@ -102,6 +102,6 @@ final class KafkaChannel implements BoundChannel {
 
     /** How long this version of Kafka's client waits for more: not at all before version 4, and 5 ms from there on. */
     static long defaultLingerMs() {
-        return (Long) ProducerConfig.configDef().defaultValues().getOrDefault(ProducerConfig.LINGER_MS_CONFIG, 0L);
+        return (Long) ClientDefinitions.producer().defaultValues().getOrDefault(ProducerConfig.LINGER_MS_CONFIG, 0L);
     }
 }
