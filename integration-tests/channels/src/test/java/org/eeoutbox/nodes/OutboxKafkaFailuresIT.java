@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
@@ -119,7 +120,7 @@ class OutboxKafkaFailuresIT {
         Node node;
         try {
             node = kafka.start(step -> {
-                if (step.number() > 1 && status(self.get()).state() == State.NOT_RECEIVING) {
+                if (step.number() > 1 && missesItsCoordinator(self.get())) {
                     whileCutOff.add(step);
                 }
                 effects.add(step);
@@ -135,7 +136,7 @@ class OutboxKafkaFailuresIT {
 
         BROKER.kill();
         try {
-            awaitState(node, State.NOT_RECEIVING);
+            eventually().until(() -> missesItsCoordinator(node));
             permits.release(100);
         } finally {
             BROKER.start();
@@ -144,6 +145,12 @@ class OutboxKafkaFailuresIT {
         eventually().until(() -> effects.contains(new Step("a", 3)));
         assertThat(whileCutOff).isEmpty();
         awaitState(node, State.RECEIVING);
+    }
+
+    /** After a long outage, calls rightly resume while the status still waits for an answer for each partition. */
+    private static boolean missesItsCoordinator(Node node) {
+        IncomingStatus status = status(node);
+        return status.state() == State.NOT_RECEIVING && status.detail().contains("The coordinator of the group");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
+import java.util.Optional;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 
@@ -21,6 +22,7 @@ public class WithoutInbox {
                     case "fromJson" ->
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
+                    case "unmatched" -> Optional.empty();
                     case "hashCode" -> System.identityHashCode(self);
                     default -> method.getReturnType() == boolean.class ? false : null;
                 });
