@@ -22,6 +22,6 @@ class ModelIT {
         model.destroyForcibly();
         assertThat(ended).as("bin/model ended").isTrue();
         assertThat(model.exitValue()).as(Files.readString(said)).isZero();
-        assertThat(Files.readString(said)).containsPattern("model: runs=85 unexpected=0");
+        assertThat(Files.readString(said)).containsPattern("model: runs=87 unexpected=0");
     }
 }
