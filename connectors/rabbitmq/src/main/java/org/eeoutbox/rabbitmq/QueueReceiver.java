@@ -5,12 +5,12 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.internal.connector.ReceiveLoop;
@@ -24,8 +24,15 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     static final int PREFETCH = 100;
 
     private static final Duration FETCH = Duration.ofMillis(100);
-    private static final Duration LAST_ACKS = Duration.ofSeconds(1);
+    private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(1);
+    private static final Duration REBIND_INTERVAL = Duration.ofSeconds(10);
     private static final Duration LAST_CALL = Duration.ofSeconds(2);
+
+    /** More than a rolling restart usually causes. */
+    private static final int SUSPICIOUS_RETURNS = 3;
+
+    /** The default priority changes nothing for a queue. A stream rejects it, and AMQP has no other way to recognize one. */
+    private static final Map<String, Object> NO_STREAM = Map.of("x-priority", 0);
 
     /** A validated incoming channel. */
     record Source(
@@ -77,12 +84,17 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     /** Not a nack, which may reject it. */
     @Override
     public void redeliver(ReceivedMessage message, Throwable failure) {
-        Optional.ofNullable(current).ifPresent(session -> session.requeue(Replies.describe(failure)));
+        Optional.ofNullable(current).ifPresent(session -> session.pause(Replies.describe(failure)));
     }
 
     @Override
     public Failure failed(Throwable failure) {
         String reason = Replies.describe(failure);
+        if (reason.contains("rabbit_stream_queue")) {
+            reason =
+                    "it is a stream, and streams are not supported, since they do not remember what was acked. Consume a"
+                            + " quorum queue that is bound to the same exchange.";
+        }
         logDisconnect(reason);
         return new Failure(
                 "Cannot receive from the queue '" + source.queue().name() + "' of "
@@ -91,23 +103,32 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     }
 
     private void logDisconnect(String reason) {
-        String suppressed = limiter.admit("disconnected");
-        if (suppressed != null) {
-            RabbitLog.DISCONNECTED.log(source.channel(), source.connections().endpoint(), reason, suppressed);
-        }
+        RabbitLog.DISCONNECTED.limited(
+                limiter, "", null, source.channel(), source.connections().endpoint(), reason);
     }
 
-    /** One connection with one AMQP channel. When it ends, the broker requeues all its unacked deliveries in their order. */
+    /**
+     * One connection with one AMQP channel. After a nack it delivers its unacked messages again itself, because the broker
+     * has no safe way to do that. Closing the connection counts against the delivery limit of every prefetched message, and
+     * a quorum queue puts returned messages behind those that were returned earlier.
+     */
     private final class Session implements Client {
 
         private final BrokerConnection connection;
         private final Channel channel;
         private final ReceiveLoop<ReceivedMessage> loop;
-        private final AggregateGate<ReceivedMessage> prefetched = new AggregateGate<>();
-        private int outstanding;
+
+        /** By delivery tag, in the queue's order. */
+        private final Map<Long, Delivery> unacked = new LinkedHashMap<>();
+
+        /** Each redelivery replaces it. Responses to the messages of an earlier one are ignored. */
+        private AggregateGate<ReceivedMessage> prefetched = new AggregateGate<>();
+
+        private @Nullable String pauseReason;
+        private long pausedAt;
+        private long boundAt = System.nanoTime();
         private boolean ended;
-        private volatile @Nullable String requeueReason;
-        private volatile @Nullable Exception failure;
+        private @Nullable Exception failure;
 
         Session(BrokerConnection connection, ReceiveLoop<ReceivedMessage> loop) throws IOException {
             this.connection = connection;
@@ -123,47 +144,101 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
             channel.basicConsume(
                     queue,
                     false,
+                    NO_STREAM,
                     (tag, delivery) -> received(delivery),
                     tag -> fail(new IOException("the queue was deleted or is unavailable")));
-            loop.status().receiving("consumes the queue '" + queue + "'");
-            Optional.ofNullable(limiter.admit("consuming"))
-                    .ifPresent(suppressed -> RabbitLog.CONSUMING.log(
-                            source.channel(), queue, source.connections().endpoint(), suppressed));
+            reportReceiving();
+            RabbitLog.CONSUMING.limited(
+                    limiter,
+                    "",
+                    null,
+                    source.channel(),
+                    queue,
+                    source.connections().endpoint());
+        }
+
+        private void reportReceiving() {
+            loop.status().receiving("consumes the queue '" + source.queue().name() + "'");
         }
 
         private void received(Delivery delivery) {
+            Map<String, Object> headers = delivery.getProperties().getHeaders();
+            if (headers != null
+                    && delivery.getEnvelope().isRedeliver()
+                    && headers.get("x-delivery-count") instanceof Long returns
+                    && returns >= SUSPICIOUS_RETURNS) {
+                RabbitLog.RETURNED.limited(
+                        limiter, "", null, source.channel(), source.queue().name(), returns);
+            }
+            update(() -> {
+                unacked.put(delivery.getEnvelope().getDeliveryTag(), delivery);
+                enqueue(delivery);
+            });
+        }
+
+        private void enqueue(Delivery delivery) {
             long tag = delivery.getEnvelope().getDeliveryTag();
             EventMetadata metadata = ReceivedMessage.metadata(delivery);
             String aggregate = source.holdsSuccessors() ? AggregateGate.aggregateOf(metadata) : null;
-            var message = new ReceivedMessage(delivery, metadata, () -> ack(tag, aggregate), () -> nack(tag));
-            update(() -> prefetched.add(aggregate, message));
+            AggregateGate<ReceivedMessage> gate = prefetched;
+            gate.add(
+                    aggregate,
+                    new ReceivedMessage(delivery, metadata, () -> ack(gate, tag, aggregate), () -> nack(gate, tag)));
         }
 
         synchronized @Nullable ReceivedMessage poll() {
-            ReceivedMessage next = ended ? null : prefetched.poll();
-            outstanding += next == null ? 0 : 1;
-            return next;
+            return ended || pauseReason != null ? null : prefetched.poll();
         }
 
         @Override
-        public void fetch() throws Exception {
-            await(() -> ended, FETCH);
-            Exception cause = failure;
-            if (cause != null) {
-                throw cause;
+        @SuppressWarnings("WaitNotInLoop") // The receive loop calls it again.
+        public synchronized void fetch() throws Exception {
+            if (failure == null) {
+                wait(FETCH.toMillis());
+            }
+            if (failure != null) {
+                throw failure;
             }
         }
 
-        /** The acks of other aggregates have waited behind a nack. Without them, one bad message would stop them all. */
         @Override
-        public boolean settle() throws InterruptedException {
-            String reason = requeueReason;
-            if (reason == null) {
+        public boolean settle() {
+            if (System.nanoTime() - boundAt >= REBIND_INTERVAL.toNanos()) {
+                rebind();
+                boundAt = System.nanoTime();
+            }
+            return resumeIfDue();
+        }
+
+        /** Deleting an exchange deletes its bindings, and the broker does not tell the queue's consumers. */
+        private void rebind() {
+            try {
+                source.queue().bind(connection);
+                reportReceiving();
+            } catch (IOException e) {
+                String cause = "Cannot bind the queue '" + source.queue().name() + "': " + Replies.describe(e);
+                loop.status().notReceiving(cause);
+                RabbitLog.UNBOUND.limited(limiter, "", null, source.channel(), cause);
+            }
+        }
+
+        /** Returns false if the broker is to requeue a message. That harms no other, and lets a delivery limit apply. */
+        private synchronized boolean resumeIfDue() {
+            String reason = pauseReason;
+            if (reason == null || System.nanoTime() - pausedAt < REDELIVERY_DELAY.toNanos()) {
                 return true;
             }
-            await(() -> !source.holdsSuccessors() || outstanding == 0, LAST_ACKS);
-            logDisconnect(reason);
-            return false;
+            if (unacked.size() == 1) {
+                logDisconnect(reason + "; the message is requeued, which counts against the queue's delivery limit");
+                return false;
+            }
+            RabbitLog.REDELIVERING.limited(limiter, "", null, source.channel(), unacked.size(), reason);
+            update(() -> {
+                pauseReason = null;
+                prefetched = new AggregateGate<>();
+                unacked.values().forEach(this::enqueue);
+            });
+            return true;
         }
 
         @Override
@@ -171,29 +246,27 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
             loop.awaitSubscriber(LAST_CALL);
         }
 
-        private synchronized void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
-            long deadline = System.nanoTime() + timeout.toNanos();
-            while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        private void ack(AggregateGate<ReceivedMessage> gate, long tag, @Nullable String aggregate) {
+            if (remove(gate, tag)) {
+                respond(open -> open.basicAck(tag, false));
+                update(() -> gate.acked(aggregate));
             }
         }
 
-        private void ack(long tag, @Nullable String aggregate) {
-            respond(open -> open.basicAck(tag, false));
-            update(() -> {
-                outstanding--;
-                prefetched.acked(aggregate);
-            });
-        }
-
-        private void nack(long tag) {
-            if (source.queue().rejects()) {
+        private void nack(AggregateGate<ReceivedMessage> gate, long tag) {
+            if (!source.queue().rejects()) {
+                update(() -> {
+                    if (gate == prefetched) {
+                        pause("a message was nacked");
+                    }
+                });
+            } else if (remove(gate, tag)) {
                 respond(open -> open.basicReject(tag, false));
-            } else {
-                // Requeueing only this message would let the prefetched ones overtake it, and retry without a pause.
-                requeue("a message was nacked and is requeued");
             }
-            update(() -> outstanding--);
+        }
+
+        private synchronized boolean remove(AggregateGate<ReceivedMessage> gate, long tag) {
+            return gate == prefetched && unacked.remove(tag) != null;
         }
 
         /** A lost response causes a redelivery. Failing instead would make Reactive Messaging cancel the channel. */
@@ -205,9 +278,12 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
             }
         }
 
-        synchronized void requeue(String reason) {
-            requeueReason = reason;
-            end();
+        /** Acks still count meanwhile. Those of other aggregates may have waited behind the nack. */
+        synchronized void pause(String reason) {
+            if (pauseReason == null) {
+                pauseReason = reason;
+                pausedAt = System.nanoTime();
+            }
         }
 
         private synchronized void fail(Exception cause) {
@@ -220,14 +296,13 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
         private synchronized void end() {
             ended = true;
             prefetched.clear();
+            unacked.clear();
             notifyAll();
         }
 
         private synchronized void update(Runnable change) {
             change.run();
-            if (ended) {
-                notifyAll();
-            } else if (prefetched.hasNext()) {
+            if (!ended && prefetched.hasNext()) {
                 loop.wake();
             }
         }

@@ -10,8 +10,16 @@ enum RabbitLog implements LogMessage {
             Level.WARNING,
             "RabbitMQ has blocked channel '%s': %s. Events stay in the outbox until the alarm clears."),
     UNBLOCKED(511, Level.INFO, "RabbitMQ has unblocked channel '%s'."),
-    DISCONNECTED(512, Level.WARNING, "Channel '%s' is not receiving from %s, and will reconnect: %s%s"),
-    CONSUMING(513, Level.INFO, "Channel '%s' is subscribed to the queue '%s' of %s.%s");
+    DISCONNECTED(512, Level.WARNING, "Channel '%s' is not receiving from %s, and will reconnect: %s"),
+    CONSUMING(513, Level.INFO, "Channel '%s' is subscribed to the queue '%s' of %s."),
+    REDELIVERING(514, Level.WARNING, "Channel '%s' delivers its %d unacked messages again: %s"),
+    RETURNED(
+            515,
+            Level.WARNING,
+            "Channel '%s' has received a message that was returned to the queue '%s' %d times. Each reconnection or consumer"
+                    + " timeout counts for all prefetched messages, and a quorum queue drops them at its delivery limit, by"
+                    + " default 20. Fix the failing consumer, or raise the limit."),
+    UNBOUND(516, Level.WARNING, "Channel '%s' may be missing new events, and keeps trying. %s");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

@@ -105,8 +105,12 @@ interface Topology {
                     channel -> channel.queueDeclarePassive(name),
                     channel -> channel.queueDeclare(
                             name, true, false, false, rejects ? withDeadLetters(connection) : ARGUMENTS));
-            if (!exchange.name().isEmpty()) {
-                exchange.declare(connection);
+            exchange.declare(connection);
+            bind(connection);
+        }
+
+        void bind(BrokerConnection connection) throws IOException {
+            if (create && !exchange.name().isEmpty()) {
                 for (String key : routingKeys) {
                     run(connection, channel -> channel.queueBind(name, exchange.name(), key));
                 }

@@ -13,7 +13,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
@@ -22,12 +24,14 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.RabbitMqBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RabbitConnectorIT {
@@ -219,7 +223,137 @@ class RabbitConnectorIT {
         first.get(1).nack(new IllegalStateException());
 
         assertThat(Stream.generate(in).limit(4).map(RabbitConnectorIT::number)).containsExactly(1, 2, 3, 4);
-        assertThat(first.get(2).ack()).as("an ack on the closed channel").isCompleted();
+        assertThat(first.get(2).ack()).as("an ack from before the redelivery").isCompleted();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default-limit, 22", "policy-limit, 4"})
+    void aMessageThatKeepsFailingTakesNoOtherToTheDeliveryLimit(String queue, int nacks) throws Exception {
+        if (queue.equals("default-limit")) {
+            admin.createQueue(queue, Map.of("x-queue-type", "quorum"));
+        } else {
+            broker.control("set_policy", queue, "^" + queue + "$", "{\"delivery-limit\":2}", "--apply-to", "queues");
+        }
+        var stream = wiring.incoming(queue, TO_QUEUE);
+        awaitAck(wiring.outgoing(queue, TO_QUEUE), queue);
+        publishNumbers(queue, 1, 150);
+
+        List<Integer> acked = consume(stream, nacks);
+
+        await().atMost(TIMEOUT).until(() -> acked.contains(149));
+        assertThat(acked).isEqualTo(IntStream.range(0, 150).boxed().toList());
+    }
+
+    @Test
+    void aFailingMessageThatIsAloneReachesTheDeliveryLimit() throws Exception {
+        admin.createQueue("poison", Map.of());
+        admin.createQueue(
+                "alone",
+                Map.of(
+                        "x-queue-type", "quorum",
+                        "x-delivery-limit", 2,
+                        "x-dead-letter-exchange", "",
+                        "x-dead-letter-routing-key", "poison"));
+        publishNumbers("alone", 0, 1);
+
+        consume(wiring.incoming("alone", TO_QUEUE), Integer.MAX_VALUE);
+
+        await().atMost(TIMEOUT).until(() -> admin.drain("poison").size() == 1);
+    }
+
+    @Test
+    void aNackKeepsTheOrderAfterANodeWithALargerPrefetch() throws Exception {
+        admin.createQueue("smaller", Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
+        publishNumbers("smaller", 0, 250);
+        try (Wiring larger = new Wiring(broker.uri())) {
+            Queue<Message<?>> prefetched = new LinkedBlockingDeque<>();
+            larger.incoming("smaller", TO_QUEUE, "prefetch=400")
+                    .forEach(prefetched::add)
+                    .run();
+            await().atMost(TIMEOUT).until(() -> prefetched.size() == 250);
+        }
+
+        List<Integer> acked = consume(wiring.incoming("smaller", TO_QUEUE), 1);
+
+        await().atMost(TIMEOUT).until(() -> acked.size() >= 250);
+        assertThat(acked).isEqualTo(IntStream.range(0, 250).boxed().toList());
+    }
+
+    @Test
+    void repeatedReconnectionsWarnOfTheDeliveryLimit() throws Exception {
+        admin.createQueue("returned", Map.of("x-queue-type", "quorum"));
+        publishNumbers("returned", 0, 2);
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+
+        for (int returns = 0; returns <= 3; returns++) {
+            assertThat(log).noneMatch(line -> line.startsWith("OUTBOX-515"));
+            try (Wiring node = new Wiring(broker.uri())) {
+                Supplier<Message<?>> in = subscribe(node.incoming("returned", TO_QUEUE));
+                assertThat(List.of(number(in.get()), number(in.get()))).containsExactly(0, 1);
+            }
+        }
+
+        assertThat(log).anyMatch(line -> line.startsWith("OUTBOX-515") && line.contains("'returned' 3 times"));
+    }
+
+    @Test
+    void aStreamIsRefusedByName() throws Exception {
+        admin.createQueue("log", Map.of("x-queue-type", "stream"));
+
+        subscribe(wiring.incoming("log", TO_QUEUE));
+
+        await().atMost(TIMEOUT).until(() -> wiring.status("log").state() != State.STARTING);
+        assertThat(wiring.status("log").state()).isEqualTo(State.NOT_RECEIVING);
+        assertThat(wiring.status("log").detail()).contains("streams are not supported");
+    }
+
+    @Test
+    void aDeletedExchangeIsReportedAndBoundAgainOnceItIsBack() throws Exception {
+        Supplier<Message<?>> in = subscribe(wiring.incoming("rebound"));
+        awaitState("rebound", State.RECEIVING);
+
+        admin.run(channel -> channel.exchangeDelete("rebound"));
+        awaitState("rebound", State.NOT_RECEIVING);
+        assertThat(wiring.status("rebound").detail()).contains("no exchange 'rebound'");
+        publishNumbers("rebound", 7, 8);
+        assertThat(number(in.get())).as("the queue is still consumed").isEqualTo(7);
+
+        try (Wiring producer = new Wiring(broker.uri())) {
+            awaitAck(producer.outgoing("rebound"), "any");
+        }
+        assertThat(number(in.get())).isZero();
+        awaitState("rebound", State.RECEIVING);
+    }
+
+    private void awaitState(String channel, State state) {
+        await().atMost(TIMEOUT).until(() -> wiring.status(channel).state(), state::equals);
+    }
+
+    private void publishNumbers(String queue, int from, int until) throws Exception {
+        admin.run(channel -> {
+            channel.txSelect();
+            for (int number = from; number < until; number++) {
+                channel.basicPublish("", queue, null, new byte[] {(byte) number});
+            }
+            channel.txCommit();
+        });
+    }
+
+    /** Nacks the message 0 that often, and acks all else. Returns the acked numbers. */
+    private static List<Integer> consume(PublisherBuilder<? extends Message<?>> stream, int nacks) {
+        List<Integer> acked = new CopyOnWriteArrayList<>();
+        AtomicInteger failures = new AtomicInteger();
+        stream.forEach(message -> {
+                    if (number(message) == 0 && failures.getAndIncrement() < nacks) {
+                        message.nack(new IllegalStateException());
+                    } else {
+                        acked.add(number(message));
+                        message.ack();
+                    }
+                })
+                .run();
+        return acked;
     }
 
     @Test
@@ -384,6 +518,6 @@ class RabbitConnectorIT {
     }
 
     private static int number(Message<?> message) {
-        return ((byte[]) message.getPayload())[0];
+        return Byte.toUnsignedInt(((byte[]) message.getPayload())[0]);
     }
 }

@@ -17,6 +17,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -83,6 +84,10 @@ final class Wiring implements AutoCloseable {
 
     PublisherBuilder<? extends Message<?>> incoming(String channel, String... attributes) {
         return connector.getPublisherBuilder(config(channel, attributes));
+    }
+
+    IncomingStatus status(String channel) {
+        return connector.incomingChannels().status(channel);
     }
 
     Config config(String channel, String... attributes) {
