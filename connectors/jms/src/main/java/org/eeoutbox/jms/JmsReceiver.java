@@ -105,10 +105,22 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
             if (consumer == null || active != session) {
                 Destination destination = client.destination(settings.destination);
                 consumer = destination instanceof Topic topic
-                        ? active.createSharedDurableConsumer(topic, settings.subscription)
+                        ? subscribe(active, topic)
                         : active.createConsumer(destination);
                 session = active;
                 client.startDelivery();
+            }
+        }
+
+        private MessageConsumer subscribe(Session active, Topic topic) throws JMSException {
+            try {
+                return active.createSharedDurableConsumer(topic, settings.subscription);
+            } catch (UnsupportedOperationException e) {
+                String virtual = "VirtualTopic." + topic.getTopicName().replaceFirst("^VirtualTopic\\.", "");
+                throw new JMSException(
+                        "The provider has no shared durable subscriptions, which a topic needs. On ActiveMQ"
+                                + " Classic, publish to the topic '" + virtual + "', and consume the queue 'Consumer."
+                                + settings.subscription.replace('.', '-') + "." + virtual + "'.");
             }
         }
 
@@ -126,6 +138,11 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
                 var message = new ReceivedMessage(next, (each, ack) -> update(() -> messages.respond(each, ack)));
                 update(() -> messages.add(message));
             } else if (idle) {
+                if (first) {
+                    // ActiveMQ Classic skips an empty commit, and 'failover:' hides an outage. This waits for its
+                    // broker.
+                    Objects.requireNonNull(session).createProducer(null).close();
+                }
                 update(messages::seal);
             }
         }
