@@ -117,13 +117,27 @@ final class Commits {
         Map<TopicPartition, OffsetAndMetadata> found = consumer.committed(Set.copyOf(offsets.keySet()), TIMEOUT);
         for (Partition partition : partitions) {
             TopicPartition id = partition.id();
-            if (found.get(id) != null) {
+            OffsetAndMetadata offset = found.get(id);
+            if (offset != null && !isForeign(id, offset)) {
                 stored.add(id);
+                partition.foundCommitted(offset);
+                partition.toCommit().ifPresent(withEpoch -> offsets.replace(id, withEpoch));
             } else if (offsets.containsKey(id) && stored.remove(id)) {
                 partition.doubt(clock.getAsLong());
                 offsets.remove(id);
             }
         }
+    }
+
+    /**
+     * A mirror's offsets have no epoch. After a commit with this cluster's epoch, the client would ignore the mirror's leaders
+     * as outdated.
+     */
+    private boolean isForeign(TopicPartition id, OffsetAndMetadata found) {
+        OffsetAndMetadata own = committed.get(id);
+        return own != null
+                && own.leaderEpoch().isPresent()
+                && found.leaderEpoch().isEmpty();
     }
 
     private void responded(

@@ -7,14 +7,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.connector.Assignment;
@@ -37,6 +40,10 @@ final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
     private static final long RUNNING_CALLS_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long REREAD_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long REVIEW_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** Only that method gives the leader epoch of a transaction marker, and kafka-clients 3.9 lacks it. */
+    private static final boolean HAS_NEXT_OFFSETS = Stream.of(ConsumerRecords.class.getMethods())
+            .anyMatch(method -> method.getName().equals("nextOffsets"));
 
     private final Consumer<byte[], byte[]> consumer;
     private final ReceiverSettings settings;
@@ -196,6 +203,8 @@ final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
     /** Compressed records can be far larger than their fetch, so the rest of such a poll is fetched again later. */
     private void take(ConsumerRecords<byte[], byte[]> records) {
         long taken = 0;
+        Map<TopicPartition, OffsetAndMetadata> reached =
+                new HashMap<>(HAS_NEXT_OFFSETS ? records.nextOffsets() : Map.of());
         for (TopicPartition id : records.partitions()) {
             Partition partition = partitions.get(id);
             if (partition != null) {
@@ -204,17 +213,20 @@ final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
             for (ConsumerRecord<byte[], byte[]> record : records.records(id)) {
                 if (partition == null || taken >= Partitions.POLL_BYTES) {
                     consumer.seek(id, record.offset());
+                    reached.remove(id);
                     break;
                 }
                 long bytes = Partitions.bytesOf(record);
                 taken += bytes;
                 if (!messages.accept(record, partition, bytes)) {
                     readAgain(id, record.offset());
+                    reached.remove(id);
                     break;
                 }
                 wake.run();
             }
         }
+        reached.forEach((id, next) -> Optional.ofNullable(partitions.get(id)).ifPresent(each -> each.positionIs(next)));
     }
 
     @Override
@@ -264,9 +276,11 @@ final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
     @Override
     @SuppressWarnings("deprecation") // Its replacement is missing in kafka-clients 3.9, which WildFly has.
     public void close() {
+        List<Partition> owned = partitions.all();
         try (surveys) {
             onPartitionsRevoked(partitions.ids());
         } finally {
+            positions.handOver(owned);
             consumer.close(CLOSE);
         }
     }

@@ -1,5 +1,6 @@
 package org.eeoutbox.kafka;
 
+import java.util.HashMap;
 import java.util.concurrent.ThreadFactory;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -19,7 +20,8 @@ final class KafkaReceiver implements Receiver<ReceivedRecord> {
     private final Messages messages;
 
     private KafkaReceiver(ReceiverSettings settings, StatusReporter status, ThreadFactory threads) {
-        this.channel = new Positions.Channel(settings, new Partitions(), new TopicIds(settings.channel()), status);
+        this.channel = new Positions.Channel(
+                settings, new Partitions(), new TopicIds(settings.channel()), status, new HashMap<>());
         this.state = new ReceiverState(settings, channel.partitions(), status, System::nanoTime);
         this.messages = new Messages(settings, queue, state, threads);
     }

@@ -57,7 +57,7 @@ final class Messages implements AutoCloseable {
         private Outcome(ConsumerRecord<byte[], byte[]> record, Partition partition, long bytes) {
             this.record = record;
             this.partition = partition;
-            this.pending = partition.add(record.offset(), bytes);
+            this.pending = partition.add(record.offset(), record.leaderEpoch(), bytes);
         }
 
         Partition partition() {

@@ -1,8 +1,10 @@
 package org.eeoutbox.kafka;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.eeoutbox.internal.connector.Assignment;
@@ -18,11 +20,13 @@ final class Partition {
     static final class Pending {
 
         private final long offset;
+        private final Optional<Integer> epoch;
         private final long bytes;
         private boolean acked;
 
-        private Pending(long offset, long bytes) {
+        private Pending(long offset, Optional<Integer> epoch, long bytes) {
             this.offset = offset;
+            this.epoch = epoch;
             this.bytes = bytes;
         }
     }
@@ -34,6 +38,10 @@ final class Partition {
     private final Queue<Pending> pending = new ArrayDeque<>();
     private long bytes;
     private long position = UNKNOWN;
+
+    /** The leader epoch that belongs to the position. An older one would look like a truncation. */
+    private Optional<Integer> epoch = Optional.empty();
+
     private long end = UNKNOWN;
     private final long assignedAt;
     private long contactAt;
@@ -59,7 +67,7 @@ final class Partition {
     /** The same partition, to be read again from its first unacked record. Later acks of this one no longer count. */
     synchronized Partition rewound(Assignment next) {
         Partition successor = new Partition(id, next, assignedAt);
-        successor.position = committable().orElse(UNKNOWN);
+        toCommit().ifPresent(successor::positionIs);
         successor.end = end;
         successor.contactAt = contactAt;
         successor.contacted = contacted;
@@ -68,11 +76,12 @@ final class Partition {
         return successor;
     }
 
-    synchronized Pending add(long offset, long recordBytes) {
-        Pending added = new Pending(offset, recordBytes);
+    synchronized Pending add(long offset, Optional<Integer> leaderEpoch, long recordBytes) {
+        Pending added = new Pending(offset, leaderEpoch, recordBytes);
         pending.add(added);
         bytes += recordBytes;
         position = offset + 1;
+        epoch = leaderEpoch;
         return added;
     }
 
@@ -85,7 +94,22 @@ final class Partition {
 
     /** The consumer's position also passes transaction markers and aborted records. */
     synchronized void positionIs(long offset) {
-        position = offset;
+        if (offset != position) {
+            position = offset;
+            epoch = Optional.empty();
+        }
+    }
+
+    synchronized void positionIs(OffsetAndMetadata next) {
+        position = next.offset();
+        epoch = next.leaderEpoch();
+    }
+
+    /** Until it has read a record, its epoch is the one that the previous owner has committed. */
+    synchronized void foundCommitted(OffsetAndMetadata found) {
+        if (epoch.isEmpty() && found.offset() == position) {
+            epoch = found.leaderEpoch();
+        }
     }
 
     /** Empty until the consumer has a position. */
@@ -143,6 +167,15 @@ final class Partition {
     synchronized OptionalLong committable() {
         long offset = pending.isEmpty() ? position : pending.element().offset;
         return offset == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(offset);
+    }
+
+    /** The same with a leader epoch, by which the next consumer detects that the log has been truncated. */
+    synchronized Optional<OffsetAndMetadata> toCommit() {
+        Pending first = pending.peek();
+        if (first != null) {
+            return Optional.of(new OffsetAndMetadata(first.offset, first.epoch, ""));
+        }
+        return position == UNKNOWN ? Optional.empty() : Optional.of(new OffsetAndMetadata(position, epoch, ""));
     }
 
     /** Includes acked records behind an unacked one, which the subscriber may still hold. */

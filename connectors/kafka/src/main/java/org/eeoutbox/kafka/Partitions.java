@@ -73,9 +73,7 @@ final class Partitions {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         partitions.stream()
                 .filter(partition -> !partition.isInDoubt())
-                .forEach(partition -> partition
-                        .committable()
-                        .ifPresent(offset -> offsets.put(partition.id(), new OffsetAndMetadata(offset))));
+                .forEach(partition -> partition.toCommit().ifPresent(offset -> offsets.put(partition.id(), offset)));
         return offsets;
     }
 

@@ -29,7 +29,15 @@ import org.eeoutbox.internal.connector.StatusReporter;
 final class Positions {
 
     /** What outlives one consumer. */
-    record Channel(ReceiverSettings settings, Partitions partitions, TopicIds topics, StatusReporter status) {}
+    record Channel(
+            ReceiverSettings settings,
+            Partitions partitions,
+            TopicIds topics,
+            StatusReporter status,
+            Map<TopicPartition, Former> former) {}
+
+    /** Where a failed consumer was. Its successor goes on there if no offset has been committed. */
+    record Former(OffsetAndMetadata position, Uuid topicId) {}
 
     /** The offset is the one that was out of range, if the partition had one. */
     private record Reset(OptionalLong from, boolean toBeginning) {}
@@ -63,6 +71,12 @@ final class Positions {
         resets.remove(id);
     }
 
+    void handOver(List<Partition> owned) {
+        for (Partition each : owned) {
+            each.toCommit().ifPresent(next -> channel.former().put(each.id(), new Former(next, each.topicId())));
+        }
+    }
+
     /** Handles what the consumer has thrown. Rethrows it if the channel's policy is {@code none}. */
     void reset(InvalidOffsetException problem) {
         for (TopicPartition id : problem.partitions()) {
@@ -75,10 +89,28 @@ final class Positions {
             } else if (partition.next().isPresent() && !resets.containsKey(id)) {
                 // With the consumer protocol, a lookup can report a missing offset after an earlier one has.
                 consumer.seek(id, partition.next().getAsLong());
-            } else {
+            } else if (!resume(partition)) {
                 begin(partition, OptionalLong.empty(), problem);
             }
         }
+    }
+
+    /** The topic may have been replaced meanwhile, so the partition waits for a survey. */
+    private boolean resume(Partition partition) {
+        Former former = channel.former().remove(partition.id());
+        if (former == null || channel.topics().isDeleted(former.topicId())) {
+            return false;
+        }
+        // A group assigns before a survey. With a deleted topic's epoch, the client would ignore the new topic's
+        // leader.
+        OffsetAndMetadata position = channel.settings().group().isPresent()
+                ? new OffsetAndMetadata(former.position().offset())
+                : former.position();
+        consumer.seek(partition.id(), position);
+        partition.positionIs(position);
+        partition.confirm(former.topicId(), clock.getAsLong());
+        partition.doubt(clock.getAsLong());
+        return true;
     }
 
     private void outOfRange(Partition partition, OffsetOutOfRangeException problem) {
@@ -160,6 +192,7 @@ final class Positions {
     private void update(Partition partition) {
         TopicPartition id = partition.id();
         long position = consumer.position(id, Duration.ZERO);
+        channel.former().remove(id);
         Reset reset = resets.get(id);
         if (reset == null) {
             partition.positionIs(position);

@@ -116,13 +116,21 @@ final class ReceiverState {
     void report(boolean joined, Commits commits) {
         long now = clock.getAsLong();
         List<Partition> owned = partitions.all();
-        Optional<Problem> problem = missingTopics()
+        Optional<Problem> missing = missingTopics();
+        // A missing topic comes last, since it leaves the node ready. But a member without partitions may then never
+        // join.
+        Optional<Problem> problem = missing.filter(topic -> owned.isEmpty())
                 .or(() -> silentCoordinator(joined, commits))
                 .or(() -> owned.isEmpty() ? silentBrokers(now) : silentPartitions(owned, now))
-                .or(() -> blockage(now));
+                .or(() -> blockage(now))
+                .or(() -> missing);
         if (problem.isPresent()) {
-            status.notReceiving(
-                    problem.get().text(), Duration.ofNanos(now - problem.get().since()));
+            Duration elapsed = Duration.ofNanos(now - problem.get().since());
+            if (problem.equals(missing)) {
+                status.awaitsTopic(problem.get().text(), elapsed);
+            } else {
+                status.notReceiving(problem.get().text(), elapsed);
+            }
             log(problem.get().kind(), problem.get().text(), null);
         } else if (joined && hasEvidence(owned) && status.receiving(describe(owned.size()))) {
             KafkaLog.RECOVERED.limited(limiter, "", null, settings.channel());

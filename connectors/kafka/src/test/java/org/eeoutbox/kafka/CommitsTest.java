@@ -6,6 +6,8 @@ import static org.eeoutbox.kafka.ScriptedMember.SECOND;
 import static org.eeoutbox.kafka.ScriptedMember.SUCCESSOR;
 import static org.eeoutbox.kafka.ScriptedMember.TOPIC;
 
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -21,16 +23,45 @@ class CommitsTest {
     @Test
     void theFinishedPrefixIsCommittedAfterTheInterval() {
         Partition partition = member.first();
-        partition.ack(partition.add(40, 1));
-        partition.add(41, 1);
-        partition.ack(partition.add(42, 1));
+        partition.ack(partition.add(40, Optional.of(3), 1));
+        partition.add(41, Optional.of(3), 1);
+        partition.ack(partition.add(42, Optional.of(3), 1));
 
         commitAfter(0);
         assertThat(member.stored).isEmpty();
         commitAfter(1);
 
         assertThat(member.stored).containsOnlyKeys(FIRST);
-        assertThat(member.stored.get(FIRST).offset()).isEqualTo(41);
+        assertThat(member.stored.get(FIRST)).isEqualTo(new OffsetAndMetadata(41, Optional.of(3), ""));
+    }
+
+    @Test
+    void anEpochIsCommittedOnlyWithItsOwnOffset() {
+        member.stored.put(FIRST, new OffsetAndMetadata(40, Optional.of(3), ""));
+        member.first().positionIs(40);
+        commitAfter(5);
+        assertThat(member.stored.get(FIRST).leaderEpoch()).contains(3);
+
+        member.first().positionIs(41);
+        commitAfter(5);
+
+        assertThat(member.stored.get(FIRST)).isEqualTo(new OffsetAndMetadata(41));
+    }
+
+    @Test
+    void noEpochIsCommittedOverAMirrorsOffsetUntilASurveyHasFoundTheSameTopic() {
+        member.apply(member.survey(TOPIC));
+        member.first().ack(member.first().add(44, Optional.of(3), 1));
+        commitAfter(5);
+
+        member.stored.put(FIRST, new OffsetAndMetadata(7));
+        commitAfter(5);
+        commitAfter(5);
+        assertThat(member.stored.get(FIRST).offset()).isEqualTo(7);
+
+        member.apply(member.survey(TOPIC));
+        commitAfter(5);
+        assertThat(member.stored.get(FIRST).offset()).isEqualTo(45);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.eeoutbox.kafka.ScriptedMember.SUCCESSOR;
 import static org.eeoutbox.kafka.ScriptedMember.TOPIC;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
@@ -92,7 +93,7 @@ class PositionsTest {
     @Test
     void aLateReportOfAMissingOffsetMovesNoPosition() {
         ScriptedMember member = member("latest");
-        member.first().add(42, 1);
+        member.first().add(42, Optional.of(3), 1);
 
         member.positions.reset(new NoOffsetForPartitionException(FIRST));
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.Logger;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
@@ -72,6 +73,25 @@ class ReceiverStateTest {
         member.pass(3);
 
         assertThat(after(missing()).detail()).startsWith("The topic 'orders' does not exist.");
+    }
+
+    @Test
+    void aMissingTopicHidesNoOtherProblem() {
+        member.first().positionIs(40);
+        after(withoutRefunds(FIRST, SECOND));
+        member.pass(3);
+        assertThat(after(withoutRefunds(FIRST, SECOND)).awaitsTopic()).isTrue();
+
+        member.pass(15);
+        IncomingStatus status = after(withoutRefunds(FIRST));
+
+        assertThat(status.detail()).startsWith("The leader of the partition orders-1");
+        assertThat(status.awaitsTopic()).isFalse();
+    }
+
+    private Survey withoutRefunds(TopicPartition... answering) {
+        Survey survey = member.survey(TOPIC, answering);
+        return new Survey(member.now, survey.topics(), Set.of("refunds"), survey.ends(), null);
     }
 
     @Test

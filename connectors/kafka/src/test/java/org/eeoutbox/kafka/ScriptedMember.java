@@ -54,7 +54,7 @@ final class ScriptedMember {
     ScriptedMember(String attributes) {
         ReceiverSettings settings = ReceiverSettingsTest.settings(attributes);
         status = new IncomingChannels(() -> Instant.EPOCH.plusNanos(now), () -> now).register("orders");
-        var channel = new Positions.Channel(settings, partitions, new TopicIds("orders"), status);
+        var channel = new Positions.Channel(settings, partitions, new TopicIds("orders"), status, new HashMap<>());
         positions = new Positions(consumer, channel, () -> now, () -> Instant.EPOCH);
         commits = new Commits(consumer, settings, () -> now);
         state = new ReceiverState(settings, partitions, status, () -> now);

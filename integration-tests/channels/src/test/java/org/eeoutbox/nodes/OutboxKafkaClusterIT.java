@@ -10,12 +10,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
@@ -64,9 +67,13 @@ class OutboxKafkaClusterIT {
     }
 
     private static void createTopic(String name) {
+        createTopic(name, Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3)));
+    }
+
+    private static void createTopic(String name, Map<Integer, List<Integer>> replicas) {
         try (Admin admin = admin()) {
             eventually().until(() -> admin.describeCluster().nodes().get().size() == 3);
-            admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3)))))
+            admin.createTopics(List.of(new NewTopic(name, replicas)))
                     .all()
                     .toCompletionStage()
                     .toCompletableFuture()
@@ -151,6 +158,53 @@ class OutboxKafkaClusterIT {
 
         eventually().until(() -> kafka.committed(2) == 1);
         awaitState(node, State.RECEIVING);
+    }
+
+    @Test
+    void aRestartedNodeReadsWhatFollowsAnUncleanElection() throws Exception {
+        try (KafkaNodes replicated =
+                new KafkaNodes(BROKERS.get(0), name -> createTopic(name, Map.of(0, List.of(2, 3), 1, List.of(1, 2))))) {
+            TopicPartition partition = new TopicPartition(replicated.topic, 0);
+            replicated.publish(0, "kept", 1, 50);
+            BROKERS.get(2).stop();
+            try {
+                replicated.publish(0, "truncated", 1, 50);
+                Node first = replicated.start(effects::add);
+                eventually().until(() -> replicated.committed(0) == 100);
+                first.close();
+                // This one commits the same offset again, without having read a record there.
+                Node idle = replicated.start(effects::add);
+                eventually().until(() -> lag(idle, 0) == 0);
+                replicated.publish(1, "other", 1, 1);
+                eventually().until(() -> replicated.committed(1) == 1);
+                idle.close();
+                BROKERS.get(1).stop();
+            } finally {
+                BROKERS.get(2).start();
+            }
+            try {
+                eventually()
+                        .ignoreExceptions()
+                        .until(() -> replicated
+                                .admin
+                                .electLeaders(ElectionType.UNCLEAN, Set.of(partition))
+                                .partitions()
+                                .get()
+                                .get(partition)
+                                .isEmpty());
+                replicated.publish(0, "new", 1, 100);
+                effects.clear();
+
+                replicated.start(effects::add);
+
+                eventually().until(() -> replicated.committed(0) == 150);
+                assertThat(effects)
+                        .hasSize(100)
+                        .allMatch(step -> step.aggregate().equals("new"));
+            } finally {
+                BROKERS.get(1).start();
+            }
+        }
     }
 
     /** The idle brokers keep their fetches open, so a request on the consumer's connections would block it again and again. */

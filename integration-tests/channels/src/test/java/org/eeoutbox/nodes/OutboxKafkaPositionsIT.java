@@ -104,10 +104,14 @@ class OutboxKafkaPositionsIT {
         allowReading(ResourceType.GROUP, kafka.topic);
     }
 
-    private void allowReading(ResourceType type, String name) throws Exception {
-        var binding = new AclBinding(
+    private static AclBinding reading(ResourceType type, String name) {
+        return new AclBinding(
                 new ResourcePattern(type, name, PatternType.LITERAL),
                 new AccessControlEntry("User:billing", "*", AclOperation.READ, AclPermissionType.ALLOW));
+    }
+
+    private void allowReading(ResourceType type, String name) throws Exception {
+        AclBinding binding = reading(type, name);
         kafka.admin.createAcls(List.of(binding)).all().get();
         eventually()
                 .until(() -> !kafka.admin
@@ -352,6 +356,61 @@ class OutboxKafkaPositionsIT {
                                 .containsExactlyInAnyOrder(new Step("a", 1), new Step("b", 1), new Step("c", 1))));
         assertThat(log.withId(204)).isEmpty();
         assertThat(log.withId(336)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void aNewClientGoesOnWhereTheFailedOneWasWithoutCommits(boolean group, boolean recreated) throws Exception {
+        if (!group) {
+            kafka.unset("group.id");
+        }
+        kafka.set("commit-strategy", "ignore");
+        kafka.set("auto.offset.reset", "latest");
+        kafka.publish(0, "old", 1, 3);
+        Node node = kafka.start(effects::add);
+        eventually().until(() -> lag(node, 0) == 0 && lag(node, 1) == 0);
+        kafka.publish(0, "a", 1, 5);
+        eventually().until(() -> effects.size() == 5 && lag(node, 0) == 0);
+
+        kafka.admin
+                .deleteAcls(List.of(reading(ResourceType.TOPIC, kafka.topic).toFilter()))
+                .all()
+                .get();
+        eventually().until(() -> status(node).detail().contains("needs the right to read"));
+        if (recreated) {
+            kafka.admin.deleteTopics(List.of(kafka.topic)).all().get();
+            BROKER.createTopic(kafka.topic, 2);
+        }
+        try (var producer = kafka.producer(Map.of())) {
+            for (Step step : steps("a", 6, 15)) {
+                producer.send(kafka.record(0, step, 0)).get();
+            }
+        }
+        allowReading(ResourceType.TOPIC, kafka.topic);
+
+        eventually().until(() -> lag(node, 0) == 0);
+        assertThat(effects).isEqualTo(steps("a", 1, 15));
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "outbox.tests.kafka-client", matches = "3.*", disabledReason = "Since Kafka 4.0")
+    void theOffsetBehindATransactionMarkerIsCommittedWithItsLeaderEpoch() throws Exception {
+        kafka.start(effects::add);
+        try (var producer = kafka.producer(Map.of("transactional.id", kafka.topic))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(kafka.record(0, new Step("a", 1), 0)).get();
+            producer.commitTransaction();
+        }
+
+        eventually().until(() -> kafka.committed(0) == 2);
+        assertThat(kafka.admin
+                        .listConsumerGroupOffsets(kafka.topic)
+                        .partitionsToOffsetAndMetadata()
+                        .get()
+                        .get(first)
+                        .leaderEpoch())
+                .contains(0);
     }
 
     @Test

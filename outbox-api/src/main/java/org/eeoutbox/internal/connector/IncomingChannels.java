@@ -124,6 +124,7 @@ public final class IncomingChannels {
                 shown.since(),
                 shown.detail(),
                 shown.needsRestart(),
+                shown.awaitsTopic(),
                 Map.copyOf(lags),
                 shown.lost());
     }

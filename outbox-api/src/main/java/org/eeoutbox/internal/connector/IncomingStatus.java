@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param since when the state began; empty if it is disabled or unknown
  * @param detail for a person: the cause if it does not receive, and otherwise what it receives from; may be empty
  * @param needsRestart whether it has stopped, and a restart of the application would help
+ * @param awaitsTopic whether its only problem is a topic that does not exist, which is the same on every node
  * @param lags by this node's partitions, the offsets from the first unfinished record to the end; NaN if unknown
  * @param lost how many offsets the broker has deleted before they were read, since the application's start
  */
@@ -23,6 +24,7 @@ public record IncomingStatus(
         Optional<Instant> since,
         String detail,
         boolean needsRestart,
+        boolean awaitsTopic,
         Map<Partition, Double> lags,
         long lost) {
 
@@ -86,6 +88,6 @@ public record IncomingStatus(
      * @return a status without a time or a lag
      */
     public static IncomingStatus withoutEvidence(String channel, State state, String detail) {
-        return new IncomingStatus(channel, state, Optional.empty(), detail, false, Map.of(), 0);
+        return new IncomingStatus(channel, state, Optional.empty(), detail, false, false, Map.of(), 0);
     }
 }

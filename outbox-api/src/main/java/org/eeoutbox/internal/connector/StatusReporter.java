@@ -28,6 +28,7 @@ public final class StatusReporter {
     private Instant since;
     private String detail = "";
     private boolean needsRestart;
+    private boolean awaitsTopic;
 
     /** Whether the loop is waiting for the broker: for its first answer, or in a call of the client. */
     private boolean waiting;
@@ -79,6 +80,17 @@ public final class StatusReporter {
     }
 
     /**
+     * Reports the same for a topic that does not exist, if there is no other problem. The node stays ready.
+     *
+     * @param cause names the topic
+     * @param elapsed how long it has been missing
+     */
+    public synchronized void awaitsTopic(String cause, Duration elapsed) {
+        notReceiving(cause, elapsed);
+        awaitsTopic = state == State.NOT_RECEIVING;
+    }
+
+    /**
      * Replaces the partitions that this client has. The loop clears them when it has closed the client.
      *
      * @param owned each one's lag, or NaN while that is unknown; called on any thread, and must not block
@@ -112,7 +124,7 @@ public final class StatusReporter {
         synchronized (this) {
             noticeSilence();
             return new IncomingStatus(
-                    channel, state, Optional.of(since), detail, needsRestart, Map.copyOf(measured), lost);
+                    channel, state, Optional.of(since), detail, needsRestart, awaitsTopic, Map.copyOf(measured), lost);
         }
     }
 
@@ -147,7 +159,7 @@ public final class StatusReporter {
 
     private void noticeSilence() {
         long silent = nanoClock.getAsLong() - waitingSince;
-        if (waiting && !state.isFailing() && silent > SILENCE.toNanos()) {
+        if (waiting && (awaitsTopic || !state.isFailing()) && silent > SILENCE.toNanos()) {
             enter(
                     State.NOT_RECEIVING,
                     "The broker does not answer. Check that it is running, and reachable from this node.",
@@ -161,6 +173,7 @@ public final class StatusReporter {
             since = state == next ? since : clock.instant().minus(elapsed);
             state = next;
             detail = text;
+            awaitsTopic = false;
         }
     }
 }

@@ -144,7 +144,8 @@ public final class RelayHealth {
     Verdict channels() {
         Verdict verdict = of(Vitals::channels, true);
         for (IncomingStatus status : receivers.get()) {
-            verdict = with(verdict, status, !status.state().isFailing() || !receiversAffectReadiness);
+            boolean unready = receiversAffectReadiness && status.state().isFailing() && !status.awaitsTopic();
+            verdict = with(verdict, status, !unready);
         }
         for (IgnoredKey key : ignoredSecurityKeys) {
             verdict = verdict.with("setting " + key.key(), "has no effect: " + key.advice());

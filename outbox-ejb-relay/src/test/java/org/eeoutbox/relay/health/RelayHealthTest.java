@@ -78,7 +78,7 @@ class RelayHealthTest {
         health.started(null);
         var since = Optional.of(Instant.parse("2030-01-02T03:04:05.678Z"));
         health.receivers(
-                () -> List.of(new IncomingStatus("orders", state, since, "details", needsRestart, Map.of(), 0)),
+                () -> List.of(new IncomingStatus("orders", state, since, "details", needsRestart, false, Map.of(), 0)),
                 readiness);
 
         assertThat(health.live().up()).isEqualTo(live);

@@ -40,6 +40,7 @@ class KafkaReceivingIT extends ReceivingContract {
                 .start();
         DESTINATIONS.forEach(this::createDestination);
         createDestination("refunds");
+        createDestination("present");
         return kafka;
     }
 
@@ -51,6 +52,8 @@ class KafkaReceivingIT extends ReceivingContract {
                 List.of(),
                 channels("outbox-kafka") + """
                 kafka.bootstrap.servers=%s
+                outbox.health.channels=readiness
+                mp.messaging.incoming.missing.topics=present,missing
                 mp.messaging.incoming.locked.bootstrap.servers=127.0.0.1:%d
                 mp.messaging.incoming.locked.security.protocol=SASL_PLAINTEXT
                 mp.messaging.incoming.locked.sasl.mechanism=SCRAM-SHA-256
@@ -58,6 +61,16 @@ class KafkaReceivingIT extends ReceivingContract {
                 mp.messaging.incoming.refunds.connector=smallrye-kafka
                 """.formatted(kafka.bootstrapServers(), loginPort, LOGIN, NEW_USER));
         return new War(war).withClass(Refunds.class).path();
+    }
+
+    @Override
+    boolean affectsReadiness() {
+        return true;
+    }
+
+    @Override
+    boolean missingDestinationAffectsReadiness() {
+        return false;
     }
 
     @Override

@@ -64,6 +64,10 @@ abstract class ReceivingContract {
         return false;
     }
 
+    boolean missingDestinationAffectsReadiness() {
+        return affectsReadiness();
+    }
+
     static String channels(String connector) {
         StringBuilder config = new StringBuilder("mp.messaging.incoming.off.enabled=false\n");
         for (String channel : List.of("healthy", "locked", "missing", "off")) {
@@ -111,7 +115,7 @@ abstract class ReceivingContract {
 
         broker.kill();
         try {
-            awaitNotReceiving("healthy", causes().unreachable());
+            awaitNotReceiving("healthy", causes().unreachable(), affectsReadiness());
         } finally {
             broker.start();
         }
@@ -120,15 +124,18 @@ abstract class ReceivingContract {
     }
 
     @Test
+    @Order(1)
     void aRefusedLoginShowsAndClears() throws Exception {
-        awaitNotReceiving("locked", causes().login());
+        awaitNotReceiving("locked", causes().login(), affectsReadiness());
         createUser();
         awaitRecovery("locked");
     }
 
     @Test
+    @Order(2)
     void aMissingDestinationShowsAndClears() throws Exception {
-        awaitNotReceiving("missing", causes().destination());
+        awaitReceiving("healthy");
+        awaitNotReceiving("missing", causes().destination(), missingDestinationAffectsReadiness());
         createDestination("missing");
         awaitRecovery("missing");
     }
@@ -155,7 +162,7 @@ abstract class ReceivingContract {
         return JsonText.object("Health", anonymous.get(check).body()).getString("status");
     }
 
-    private void awaitNotReceiving(String channel, String cause) {
+    private void awaitNotReceiving(String channel, String cause, boolean unready) {
         eventually().untilAsserted(() -> {
             assertThat(metric("outbox_consumer_receiving", channel)).containsExactly(0.0);
             assertThat(health(channel)).startsWith("not receiving since 2").containsPattern(cause);
@@ -165,7 +172,7 @@ abstract class ReceivingContract {
         });
         assertThat(anonymous.get("/health").body()).doesNotContain("secret");
         assertThat(status("/health/live")).isEqualTo("UP");
-        assertThat(status("/health/ready")).isEqualTo(affectsReadiness() ? "DOWN" : "UP");
+        assertThat(status("/health/ready")).isEqualTo(unready ? "DOWN" : "UP");
     }
 
     /** The destination is empty, so only the broker's answer can be the evidence. */
