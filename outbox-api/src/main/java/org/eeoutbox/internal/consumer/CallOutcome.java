@@ -27,7 +27,6 @@ public final class CallOutcome {
     private @Nullable AtomicBoolean committed;
     private boolean ended;
     private volatile @Nullable SharedTransaction shared;
-    private boolean called;
 
     /**
      * Begins a call.
@@ -106,7 +105,7 @@ public final class CallOutcome {
     /**
      * Makes this a call of a batch. It then ends before its transaction does.
      *
-     * @param transaction the batch's, in which the inbox already has the event
+     * @param transaction the batch's
      */
     public void join(SharedTransaction transaction) {
         shared = transaction;
@@ -119,17 +118,6 @@ public final class CallOutcome {
      */
     public Optional<SharedTransaction> shared() {
         return Optional.ofNullable(shared);
-    }
-
-    /**
-     * Notes that a batch's call has reached the method. An interceptor may proceed twice, or never.
-     *
-     * @return whether it is the first time
-     */
-    public synchronized boolean enterMethod() {
-        boolean first = !called;
-        called = true;
-        return first;
     }
 
     /**
@@ -172,9 +160,6 @@ public final class CallOutcome {
             ended = true;
             raise(failure);
             raise(hasFallback ? null : inboxFailure);
-            if (shared != null && !called) {
-                throw new OutboxMessageException(name() + " was not reached, so the inbox must not keep its event.");
-            }
             if (shared == null && committed != null && !committed.get()) {
                 throw new OutboxTransactionRequiredException(name() + " has returned, but its transaction did not"
                         + " commit: it was marked for rollback or timed out. The event is delivered again. Let"

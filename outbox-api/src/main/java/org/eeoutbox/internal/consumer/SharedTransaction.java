@@ -1,10 +1,8 @@
 package org.eeoutbox.internal.consumer;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
 /** The JTA transaction of a batch: one consumer's calls for several events. Confined to its thread, except for {@link #abort}. */
@@ -12,22 +10,12 @@ import org.jspecify.annotations.NullMarked;
 public interface SharedTransaction {
 
     /**
-     * An event of the batch.
-     *
-     * @param event its attributes
-     * @param taken whether the consumer is called; otherwise only its order check passes the event
-     */
-    record Entry(EventMetadata event, boolean taken) {}
-
-    /**
-     * Stores the events in the inbox, before any call.
+     * Prepares the transaction for the first call. It may find a {@link #difference}.
      *
      * @param consumer the name in {@code @Idempotent}
-     * @param events each aggregate's in the order of their calls
-     * @param patience how long to wait for another transaction that holds one of the events
-     * @return {@code false} if one is a duplicate or is rejected, or if there is a {@link #difference}; the batch must then not commit
+     * @param lockTimeout how long to wait for another transaction that holds the inbox key of an event
      */
-    boolean receive(String consumer, List<Entry> events, Duration patience);
+    void begin(String consumer, Duration lockTimeout);
 
     /**
      * Finds out whether a method is about to run in this transaction.
@@ -40,13 +28,21 @@ public interface SharedTransaction {
     void flush();
 
     /**
-     * Flushes and clears the persistence context, so that the next call starts as a single one would. Throws if the transaction
-     * cannot commit. It may find a {@link #difference}.
+     * Writes all that the call has left pending, and clears the persistence context, so that the next call starts as a single one
+     * would. Throws if the transaction cannot commit. It may find a {@link #difference}.
      */
     void endCall();
 
     /**
-     * Notes that the batch may not give the result of single delivery, and so must not commit. The first reason is kept.
+     * Finds out whether the last call has committed on its connection. Its inbox key is then durable, so its later writes must
+     * commit too. The batch makes no further call and is not acked: the inbox shows which events are done.
+     *
+     * @return whether the transaction has to commit now
+     */
+    boolean hasCallCommitted();
+
+    /**
+     * Notes that the batch may not give the result of single delivery, and so must end. The first reason is kept.
      *
      * @param reason the end of a sentence about the consumer, such as "it uses a transaction-scoped bean"
      */
@@ -92,7 +88,7 @@ public interface SharedTransaction {
      * Rolls back the database's transaction from another thread, while a call hangs. The JTA transaction can then only roll
      * back too. Blocks while the call runs a statement.
      *
-     * @return whether this has released the locks
+     * @return whether this has released the locks, which is not safe on every database
      */
     boolean abort();
 }

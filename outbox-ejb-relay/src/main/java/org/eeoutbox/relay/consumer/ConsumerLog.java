@@ -82,7 +82,7 @@ public enum ConsumerLog implements LogMessage {
     BATCH_ABORTED(
             349,
             Level.WARNING,
-            "A batch of channel '%s' is being rolled back because a call does not return, and the channel delivers singly for a minute. The call may be waiting for its own batch, through a singleton EJB, a Java lock or a REQUIRES_NEW method. If this recurs, set '%s' to 1."),
+            "A batch of channel '%s' will be rolled back because a call does not return, and the channel delivers singly for a minute. The call may be waiting for its own batch, through a singleton EJB, a Java lock or a REQUIRES_NEW method. If this recurs, set '%s' to 1."),
     NO_TENANT(350, Level.WARNING, "The consumer '%s' cannot process event %s of channel '%s', which is kept. %s"),
     STORE_HELD(
             351,

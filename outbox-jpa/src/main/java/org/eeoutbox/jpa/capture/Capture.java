@@ -130,6 +130,13 @@ public class Capture implements Outbox {
         }
     }
 
+    /** Writes the events that the thread's transaction has fired so far, which otherwise wait for its commit. */
+    public static void flush(TransactionSynchronizationRegistry registry) {
+        if (registry.getResource(KEY) instanceof TransactionCapture capture) {
+            capture.writeUntilNothingNewIsFired();
+        }
+    }
+
     /** One event that was fired. */
     void fire(Object event, EventType type) {
         try {

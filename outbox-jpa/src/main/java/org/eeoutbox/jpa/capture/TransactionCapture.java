@@ -110,12 +110,12 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         }
     }
 
-    private void writeUntilNothingNewIsFired() {
+    void writeUntilNothingNewIsFired() {
         int rounds = 0;
-        do {
+        while (written < events.size()) {
             rounds = flushUntilNothingNewIsFired(rounds);
             write(pending -> writer.apply(TransactionSql.early(em), pending).persist(em, pending));
-        } while (written < events.size());
+        }
     }
 
     /** No Error may come out: on Payara it would leave the transaction open. */

@@ -2,14 +2,9 @@ package org.eeoutbox.jpa.dialect;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 
@@ -23,11 +18,6 @@ public interface InboxDialect {
         public static final String WHERE =
                 " WHERE consumer = ? AND source = ? AND aggregatetype = ? AND aggregateid = ?";
 
-        /** Batches lock their rows in this order, so that they cannot deadlock on them. */
-        public static final Comparator<SequenceKey> ORDER = Comparator.comparing(SequenceKey::source)
-                .thenComparing(SequenceKey::type)
-                .thenComparing(SequenceKey::id);
-
         /** The key's four parameters, followed by others. */
         public Object[] parameters(Object... more) {
             return Stream.concat(Stream.of(consumer, source, type, id), Stream.of(more))
@@ -38,13 +28,11 @@ public interface InboxDialect {
     /** Whether an event is new and, if so, the highest sequence of its aggregate before it. */
     record Receipt(boolean isNew, OptionalLong before) {}
 
-    /** Something in a transaction that its rollback removes. */
+    /** Something that a transaction has, and that is asked for later. */
     interface TransactionMark {
 
-        void set(CallerSql sql);
-
-        /** Removes the mark, and returns whether it was still there. */
-        boolean release(CallerSql sql);
+        /** May be asked repeatedly, on the connection of the transaction. */
+        boolean remains(CallerSql sql);
     }
 
     /**
@@ -77,8 +65,22 @@ public interface InboxDialect {
         return false;
     }
 
-    /** How to notice a rollback without a write. Empty if the database has no way, or needs none. */
-    default Optional<TransactionMark> transactionMark() {
+    /** Marks a transaction that has written something. The mark ends with it, by a commit as by a rollback. */
+    TransactionMark markTransaction(CallerSql sql);
+
+    /**
+     * How to set a mark that needs no write, and that only a rollback removes. Empty if the database has no way, or needs
+     * none.
+     */
+    default Optional<Function<CallerSql, TransactionMark>> rollbackMark() {
+        return Optional.empty();
+    }
+
+    /**
+     * SQL that rolls back a transaction whose thread may go on using the connection, such that nothing that it still writes
+     * can commit. Empty if the database cannot promise that.
+     */
+    default Optional<String> rollbackFromOutside() {
         return Optional.empty();
     }
 
@@ -90,46 +92,5 @@ public interface InboxDialect {
     /** Whether a query timeout applies to its own statement only. */
     default boolean hasStatementTimeouts() {
         return true;
-    }
-
-    /** {@link #receive} for a batch, in the given order. Returns whether all are new; if not, some may have been stored. */
-    default boolean receiveAll(CallerSql sql, String consumer, SortedSet<String> eventIds) {
-        return eventIds.stream().allMatch(id -> receive(sql, consumer, id));
-    }
-
-    /** {@link #advance} for a batch of one consumer, in the given order. New rows are missing from the result. */
-    default Map<SequenceKey, Long> advanceAll(CallerSql sql, SortedMap<SequenceKey, Long> sequences) {
-        Map<SequenceKey, Long> before = new HashMap<>();
-        sequences.forEach((key, sequence) -> advance(sql, key, sequence).ifPresent(last -> before.put(key, last)));
-        return before;
-    }
-
-    /** {@link #receiveAll} and, if all events are new, {@link #advanceAll}. Either part may be empty. */
-    default Optional<Map<SequenceKey, Long>> receiveAndAdvanceAll(
-            CallerSql sql, String consumer, SortedSet<String> eventIds, SortedMap<SequenceKey, Long> sequences) {
-        if (!eventIds.isEmpty() && !receiveAll(sql, consumer, eventIds)) {
-            return Optional.empty();
-        }
-        return Optional.of(sequences.isEmpty() ? Map.of() : advanceAll(sql, sequences));
-    }
-
-    /** Reads rows of {@link SequenceKey#COLUMNS} and {@code sequence_before}. */
-    static Map<SequenceKey, Long> sequencesBefore(List<Object[]> rows) {
-        Map<SequenceKey, Long> before = new HashMap<>();
-        for (Object[] row : rows) {
-            if (row[4] instanceof Number last) {
-                before.put(
-                        new SequenceKey((String) row[0], (String) row[1], (String) row[2], (String) row[3]),
-                        last.longValue());
-            }
-        }
-        return before;
-    }
-
-    /** Each key's four parameters and its sequence. */
-    static Object[] parameters(SortedMap<SequenceKey, Long> sequences) {
-        return sequences.entrySet().stream()
-                .flatMap(each -> Stream.of(each.getKey().parameters(each.getValue())))
-                .toArray();
     }
 }

@@ -1,56 +1,93 @@
 package org.eeoutbox.jpa.inbox;
 
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.function.Predicate;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.capture.ProviderConnection;
 import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.InboxDialect.TransactionMark;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets another thread roll back the database's transaction of a batch whose call hangs. JTA has no portable way to do that.
- * The connection stays usable and out of auto-commit, so whatever the call still writes is rolled back by the container.
- * Thread-safe: the batch cannot end, and so return its connection to the pool, during the rollback.
+ * The database's side of a batch's transaction. It knows whether the connection is still in that transaction, and lets another
+ * thread roll it back, for which JTA has no portable way. Thread-safe: the batch cannot end, and so return its connection to the
+ * pool, during that rollback.
  */
 @NullMarked
 final class BatchConnection {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    private @Nullable Connection connection;
+    /** @param connection the driver's, since a pool's handle may refuse other threads, and Hibernate closes it after each statement */
+    private record Marked(Dialect dialect, TransactionMark mark, Connection connection) {}
+
+    private final EntityManager em;
+    private volatile @Nullable Marked marked;
     private boolean released;
     private boolean aborted;
 
-    /** Call it in the transaction, after its first statement. */
-    void find(EntityManager em) {
-        try {
-            ProviderConnection.use(em, TransactionSql.early(em), BatchConnection::behind)
-                    .ifPresent(this::keep);
-        } catch (SQLException | RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "Cannot get the connection of a batch.", e);
+    BatchConnection(EntityManager em) {
+        this.em = em;
+    }
+
+    /** Marks the transaction, unless that has been done. */
+    void mark(Dialect dialect) {
+        if (marked == null) {
+            marked = use(handle -> new Marked(
+                    dialect,
+                    dialect.markTransaction(new TransactionSql.ByConnection(handle)),
+                    handle.getMetaData().getConnection()));
         }
     }
 
-    /** A pool's handle may refuse other threads, and Hibernate closes it after each statement. */
-    private static Connection behind(Connection handle) throws SQLException {
-        return handle.getMetaData().getConnection();
+    /** Whether the transaction that was marked has ended. */
+    boolean isMarkLost() {
+        return ask(this::isMarkLost);
     }
 
-    private synchronized void keep(Connection found) {
-        connection = found;
+    /** The same during the commit, when the provider may not lend its connection. */
+    boolean isMarkLost(CallerSql sql) {
+        Marked known = marked;
+        return known != null && !known.mark().remains(sql);
     }
 
-    /** Returns whether it has succeeded. It is a statement, because pools refuse {@link Connection#rollback} within JTA. */
+    /** Goes past JPA, which would mark the transaction for rollback after an expected SQL error. */
+    boolean ask(Predicate<CallerSql> question) {
+        return use(handle -> question.test(new TransactionSql.ByConnection(handle)));
+    }
+
+    private <T> T use(ProviderConnection.Work<T> work) {
+        try {
+            return ProviderConnection.use(em, TransactionSql.early(em), work)
+                    .orElseThrow(() -> new PersistenceException("The JPA provider does not lend its connection."));
+        } catch (SQLException e) {
+            throw new PersistenceException(e);
+        }
+    }
+
+    /**
+     * Returns whether it has succeeded. It leaves a call alone that has committed, since that call's key is durable. It uses SQL,
+     * because pools refuse {@link Connection#rollback} within JTA.
+     */
     synchronized boolean rollBack() {
-        if (connection == null || released) {
+        Marked known = marked;
+        if (known == null || released) {
             return false;
         }
-        aborted = true;
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("ROLLBACK");
+        try {
+            String statement = known.dialect().rollbackFromOutside().orElse(null);
+            if (statement == null || isMarkLost(new TransactionSql.ByConnection(known.connection()))) {
+                return false;
+            }
+            aborted = true;
+            Sql.verbatim(known.connection()).execute(statement);
             return true;
         } catch (SQLException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot roll back a batch whose call hangs.", e);
@@ -58,9 +95,12 @@ final class BatchConnection {
         }
     }
 
-    /** The calls are over. Returns whether their transaction may commit. */
-    synchronized boolean release() {
+    synchronized boolean isAborted() {
+        return aborted;
+    }
+
+    /** From now on, no other thread uses the connection. */
+    synchronized void release() {
         released = true;
-        return !aborted;
     }
 }

@@ -69,9 +69,9 @@ public class BatchExtension implements Extension {
                     .beanClass(observer.getBeanClass())
                     .observedType(observer.getObservedType())
                     .qualifiers(observer.getObservedQualifiers())
-                    .notifyWith(event -> BatchTransactions.current().ifPresent(batch -> {
+                    .notifyWith(event -> Batch.current().ifPresent(batch -> {
                         batch.noteDifference(reason);
-                        if (seesRollback) {
+                        if (seesRollback && batch.canRollBack()) {
                             // Only this keeps the observer from being told of a failure that single delivery would not
                             // have.
                             throw new RepeatedAlone(reason);

@@ -85,13 +85,13 @@ public class CallsWithoutInbox {
 
     private CommitProof.Trace mark(Dialect dialect) {
         EntityManager em = host.entityManager();
-        TransactionMark mark = dialect.transactionMark().orElseThrow();
+        TransactionMark mark;
         try {
-            mark.set(TransactionSql.early(em));
+            mark = dialect.rollbackMark().orElseThrow().apply(TransactionSql.early(em));
         } catch (PersistenceException e) {
             throw new OutboxStoreException("Cannot set a savepoint before a consumer's call. See the cause.", e);
         }
-        return new CommitProof.Trace(dialect, () -> mark.release(TransactionSql.late(em)));
+        return new CommitProof.Trace(dialect, () -> mark.remains(TransactionSql.late(em)));
     }
 
     /** Pools wrap their own exception, and have neither a database's error code nor the state of a lost connection. */
@@ -108,7 +108,7 @@ public class CallsWithoutInbox {
             List<Connection> connections = EnlistedConnections.of(registry);
             if (!connections.isEmpty() && !marked.containsKey(method)) {
                 CommitProof.dialectOf(connections.get(0))
-                        .filter(dialect -> dialect.transactionMark().isPresent())
+                        .filter(dialect -> dialect.rollbackMark().isPresent())
                         .filter(dialect -> connections.stream().allMatch(this::isOfOutbox))
                         .ifPresent(dialect -> marked.putIfAbsent(method, Optional.of(dialect)));
             }

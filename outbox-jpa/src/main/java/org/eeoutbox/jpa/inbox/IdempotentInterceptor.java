@@ -106,19 +106,24 @@ public class IdempotentInterceptor {
     private Object typed(InvocationContext call, CurrentDelivery delivery) throws Exception {
         CallOutcome outcome = delivery.outcome();
         try {
-            if (outcome.shared().isPresent()) {
-                inBatch(call, delivery, outcome.shared().get());
+            SharedTransaction batch = outcome.shared().orElse(null);
+            if (batch != null && !batch.isCurrent()) {
+                batch.noteDifference("its method does not join the caller's transaction");
+                throw new OutboxTransactionRequiredException(
+                        "The consumer has suspended the transaction of its batch.");
+            }
+            String consumer = IdempotentMethod.consumerOf(delivery.method());
+            ReceivedEvent event = identify(delivery, consumer);
+            Inbox.Work<Exception> work = () -> {
+                outcome.requireCommittable(call.proceed());
+                outcome.shared().ifPresent(SharedTransaction::flush);
+            };
+            if (delivery.request().isPresent()) {
+                tenantsInbox.reprocess(event, delivery, consumer, work);
+            } else if (tenants.exist()) {
+                tenantsInbox.process(event, Optional.of(delivery.metadata()), consumer, work);
             } else {
-                String consumer = IdempotentMethod.consumerOf(delivery.method());
-                ReceivedEvent event = identify(delivery, consumer);
-                Inbox.Work<Exception> work = () -> outcome.requireCommittable(call.proceed());
-                if (delivery.request().isPresent()) {
-                    tenantsInbox.reprocess(event, delivery, consumer, work);
-                } else if (tenants.exist()) {
-                    tenantsInbox.process(event, Optional.of(delivery.metadata()), consumer, work);
-                } else {
-                    inbox.process(event, consumer, work);
-                }
+                inbox.process(event, consumer, work);
             }
             outcome.leaveInbox(null);
         } catch (Exception | Error e) {
@@ -128,30 +133,13 @@ public class IdempotentInterceptor {
         return delivery.method().getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
     }
 
-    /** The batch has stored the id, for which another transaction would wait for ever. No interceptor can undo a failure. */
-    private void inBatch(InvocationContext call, CurrentDelivery delivery, SharedTransaction batch) throws Exception {
-        CallOutcome outcome = delivery.outcome();
-        if (!batch.isCurrent()) {
-            batch.noteDifference("its method does not join the caller's transaction");
-            outcome.fail(
-                    new OutboxTransactionRequiredException("The consumer has suspended the transaction of its batch."));
-        } else if (outcome.enterMethod()) {
-            try {
-                outcome.requireCommittable(call.proceed());
-                tenantsInbox.proveBatch(delivery);
-                batch.flush();
-            } catch (Exception | Error e) {
-                outcome.fail(e);
-                throw e;
-            }
-        }
-    }
-
     private ReceivedEvent identify(CurrentDelivery delivery, String consumer) {
         try {
             return Headers.read(delivery.metadata()).orElseThrow(() -> IdempotentMethod.withoutId(delivery.method()));
         } catch (RuntimeException e) {
-            deliveries.add(consumer, Kind.FAILED);
+            if (delivery.outcome().shared().isEmpty()) {
+                deliveries.add(consumer, Kind.FAILED);
+            }
             throw e;
         }
     }

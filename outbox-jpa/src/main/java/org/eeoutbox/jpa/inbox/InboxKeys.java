@@ -6,12 +6,8 @@ import static org.eeoutbox.jpa.store.InboxKeyNames.MARKED;
 import static org.eeoutbox.jpa.store.InboxKeyNames.ofTenant;
 import static org.eeoutbox.jpa.store.InboxKeyNames.scoped;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
@@ -33,14 +29,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class InboxKeys {
-
-    /** An event of a batch. It has a position if its order is checked, and its id is stored only if it is taken. */
-    record Member(ReceivedEvent event, Optional<Position> position, boolean taken, Optional<String> tenant) {
-
-        Member(ReceivedEvent event, Optional<Position> position, boolean taken) {
-            this(event, position, taken, Optional.empty());
-        }
-    }
 
     private InboxKeys() {}
 
@@ -71,44 +59,6 @@ final class InboxKeys {
         receive(table, event, Optional.empty(), tenant);
         position.ifPresent(table::lockIfKnown);
         return table.receive(ReceivedEvent.of(ReprocessRequest.inboxKey(request)));
-    }
-
-    /**
-     * Records a batch as {@link #receive} would each of its events, provided that all are new. Returns the arrival of each;
-     * otherwise nothing, and the transaction has to roll back.
-     */
-    static Optional<List<Arrival>> receiveAll(InboxTable table, List<Member> events) {
-        List<String> ids = new ArrayList<>();
-        List<Position> positions = new ArrayList<>();
-        events.forEach(each -> each.position().ifPresent(positions::add));
-        for (Member each : events) {
-            if (each.taken()) {
-                String key = each.event().id();
-                ids.add(key);
-                if (each.event().idScope().isPresent()) {
-                    key = scoped(each.event());
-                    ids.add(key);
-                    positions.add(marker(each.event()));
-                }
-                if (each.tenant().isPresent()) {
-                    ids.add(ofTenant(key, each.tenant().get()));
-                    positions.add(tenantMarker(key));
-                }
-            }
-        }
-        SortedSet<String> distinct = new TreeSet<>(ids);
-        if (distinct.size() < ids.size()) {
-            return Optional.empty();
-        }
-        return table.receiveAll(distinct, positions).map(List::iterator).map(before -> {
-            List<Arrival> arrivals = new ArrayList<>();
-            for (Member each : events) {
-                arrivals.add(each.position()
-                        .map(position -> Arrival.ofNew(position, before.next()))
-                        .orElse(Arrival.IN_ORDER));
-            }
-            return arrivals;
-        });
     }
 
     private static Position marker(ReceivedEvent event) {

@@ -1,15 +1,7 @@
 package org.eeoutbox.jpa.inbox;
 
 import jakarta.persistence.PersistenceException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
@@ -62,26 +54,6 @@ final class InboxTable {
     /** Whether the transaction still has a key that it has stored. If not, it must roll back. */
     boolean stillHas(String key) {
         return dialect.stillHas(sql, consumer, key);
-    }
-
-    /**
-     * Records a batch: stores the ids, and raises the sequences. Returns for each position the highest sequence of its aggregate
-     * before it. Empty if an id is known, and then the transaction has to roll back.
-     */
-    Optional<List<OptionalLong>> receiveAll(SortedSet<String> eventIds, List<Position> positions) {
-        SortedMap<SequenceKey, Long> highest = new TreeMap<>(SequenceKey.ORDER);
-        positions.forEach(position -> highest.merge(key(position), position.sequence(), Math::max));
-        return write(() -> dialect.receiveAndAdvanceAll(sql, consumer, eventIds, highest))
-                .map(stored -> {
-                    Map<SequenceKey, Long> last = new HashMap<>(stored);
-                    List<OptionalLong> before = new ArrayList<>();
-                    for (Position position : positions) {
-                        Long previous = last.get(key(position));
-                        before.add(previous == null ? OptionalLong.empty() : OptionalLong.of(previous));
-                        last.merge(key(position), position.sequence(), Math::max);
-                    }
-                    return before;
-                });
     }
 
     /** Lets those behind an event that has failed wait for it, also if it is the first of its aggregate that has come. */

@@ -19,7 +19,6 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.jpa.capture.ProviderConnection;
@@ -112,7 +111,7 @@ public class TransactionalInbox implements Inbox {
         } catch (OutboxOrderException e) {
             throw e;
         } catch (Throwable e) {
-            deliveries.add(consumer, Kind.FAILED);
+            count(() -> deliveries.add(consumer, Kind.FAILED));
             throw e;
         }
     }
@@ -182,17 +181,22 @@ public class TransactionalInbox implements Inbox {
                 }));
     }
 
-    void report(ReceivedEvent event, String consumer, Arrival arrival) {
+    private void report(ReceivedEvent event, String consumer, Arrival arrival) {
         if (settings.order(consumer).expects(arrival)) {
-            deliveries.add(consumer, Kind.GAP);
+            count(() -> deliveries.add(consumer, Kind.GAP));
         } else {
-            deliveries.arrived(event, consumer, arrival);
+            count(() -> deliveries.arrived(event, consumer, arrival));
         }
+    }
+
+    /** The events of a batch that rolls back are counted when they are delivered singly. */
+    private static void count(Runnable counting) {
+        Batch.current().ifPresentOrElse(batch -> batch.afterCommit(counting), counting);
     }
 
     private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival) {
         if (settings.order(consumer).rejects(arrival)) {
-            deliveries.add(consumer, Kind.REJECTED);
+            count(() -> deliveries.add(consumer, Kind.REJECTED));
             throw new OutboxOrderException(deliveries.rejection(event, consumer, arrival));
         }
     }
@@ -235,7 +239,8 @@ public class TransactionalInbox implements Inbox {
     }
 
     private InboxTable table(Recipient recipient, String consumer) {
-        return new InboxTable(TransactionSql.early(em), recipient.schema(), consumer);
+        int timeout = Batch.current().map(Batch::lockTimeoutSeconds).orElse(0);
+        return new InboxTable(TransactionSql.early(em, timeout), recipient.schema(), consumer);
     }
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */
@@ -261,8 +266,10 @@ public class TransactionalInbox implements Inbox {
             return Outcome.DUPLICATE;
         }
         enforceOrder(delivery.event(), delivery.consumer(), arrival);
-        CommitProof proof =
-                proof(delivery.recipient(), delivery.consumer(), receipt.key(), settings.onAbort(delivery.consumer()));
+        Batch batch = Batch.current().orElse(null);
+        if (batch != null) {
+            batch.received(delivery.recipient().schema(), delivery.consumer(), receipt.key());
+        }
         delivery.work().run();
         if (registry.getRollbackOnly()) {
             throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
@@ -271,7 +278,9 @@ public class TransactionalInbox implements Inbox {
                     + " has had no effect and must be redelivered. Let exceptions propagate, or"
                     + " do what may fail in a transaction of its own.");
         }
-        proof.require();
+        if (batch == null) {
+            proof(delivery.recipient(), delivery.consumer(), receipt.key()).require();
+        }
         registry.registerInterposedSynchronization(
                 new Commit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
         return Outcome.PROCESSED;
@@ -282,29 +291,13 @@ public class TransactionalInbox implements Inbox {
         return registry.getResource(TransactionalInbox.class) != null;
     }
 
-    /**
-     * Call it after each call of a batch. One proof, with the key of the first call, serves them all. A batch never accepts
-     * an aborted transaction, which has taken the other calls' writes along.
-     */
-    void proveBatch(CurrentDelivery call) {
-        CommitProof proof = (CommitProof) registry.getResource(CommitProof.class);
-        if (proof == null) {
-            String consumer = IdempotentMethod.consumerOf(call.method());
-            ReceivedEvent event = Headers.read(call.metadata()).orElseThrow();
-            AbortPolicy fail = new AbortPolicy(InboxSettings.abortKey(consumer), false);
-            proof = proof(Recipient.current(stores, consumer), consumer, event.id(), fail);
-            registry.putResource(CommitProof.class, proof);
-        }
-        proof.require();
-    }
-
     /** The key is a better trace than a savepoint: it costs no statement before the call, and outlives an implicit commit. */
-    private CommitProof proof(Recipient recipient, String consumer, String key, AbortPolicy policy) {
+    private CommitProof proof(Recipient recipient, String consumer, String key) {
         Schema schema = recipient.schema();
         return new CommitProof(
                 registry,
                 consumer,
-                policy,
+                settings.onAbort(consumer),
                 new CommitProof.Trace(
                         schema.dialect(),
                         () -> new InboxTable(TransactionSql.late(em), schema, consumer).stillHas(key)));

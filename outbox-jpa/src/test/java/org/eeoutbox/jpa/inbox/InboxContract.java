@@ -30,6 +30,8 @@ import javax.sql.DataSource;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.dialect.InboxDialect.TransactionMark;
+import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -111,44 +113,23 @@ abstract class InboxContract {
     }
 
     @Test
-    void aBatchLeavesWhatItsEventsWouldLeaveSingly() throws SQLException {
-        String odd = "\"q\" \\ {a,b} NULL é🎉 ";
-        List<ReceivedEvent> events = List.of(
-                event("b", 2, 1),
-                event(odd, 7, 6),
-                event("b", 4, 3),
-                ReceivedEvent.of("NULL"),
-                event("b", 3, 2),
-                cloudEvent("/other", Map.of()),
-                event(odd, 8, 7),
-                event("a", 9, 8));
-        List<Arrival> singly = new ArrayList<>();
-        for (String consumer : List.of("single", "batch")) {
-            arrival(consumer, event("b", 1, 0));
-            arrival(consumer, event("a", 1, 0));
+    void aTransactionsMarkEndsWithItsCommitAndWithItsRollback() throws SQLException {
+        for (String ending : List.of("COMMIT", "ROLLBACK")) {
+            try (Connection connection = begin()) {
+                CallerSql sql = new TransactionSql.ByConnection(connection);
+                receive(connection, ending, event("a", 1, 0));
+                TransactionMark mark = schema.dialect().markTransaction(sql);
+                receive(connection, ending, event("a", 2, 1));
+                assertThat(mark.remains(sql)).isTrue();
+                assertThat(mark.remains(sql)).isTrue();
+
+                Sql.verbatim(connection).execute(ending);
+                receive(connection, ending, event("a", 3, 2));
+
+                assertThat(mark.remains(sql)).as(ending).isFalse();
+                connection.rollback();
+            }
         }
-        for (ReceivedEvent event : events) {
-            singly.add(arrival("single", event));
-        }
-
-        assertThat(batch("batch", events, true)).hasValue(singly);
-        assertThat(singly).contains(Arrival.IN_ORDER, Arrival.GAP, Arrival.INVERSION);
-        assertThat(stored("batch")).isEqualTo(stored("single"));
-    }
-
-    @Test
-    void aBatchWithADuplicateIsRefused() throws SQLException {
-        ReceivedEvent known = event("a", 1, 0);
-        ReceivedEvent fresh = event("b", 1, 0);
-        assertThat(batch("billing", List.of(known, ReceivedEvent.of("plain")), true))
-                .isPresent();
-
-        assertThat(batch("billing", List.of(fresh, known), true)).isEmpty();
-        assertThat(batch("billing", List.of(fresh, fresh), true)).isEmpty();
-        assertThat(batch("billing", List.of(ReceivedEvent.of("new"), ReceivedEvent.of("plain")), true))
-                .isEmpty();
-        assertThat(batch("billing", List.of(ReceivedEvent.of("new")), true)).hasValue(List.of(Arrival.IN_ORDER));
-        assertThat(arrival("billing", fresh)).isEqualTo(Arrival.IN_ORDER);
     }
 
     @Test
@@ -160,8 +141,7 @@ abstract class InboxContract {
             receive(hanging, "billing", held);
             InboxTable table = new InboxTable(new TransactionSql.ByConnection(batch, 1), schema, "billing");
 
-            assertThatThrownBy(() ->
-                            InboxKeys.receiveAll(table, List.of(new InboxKeys.Member(held, held.position(), true))))
+            assertThatThrownBy(() -> InboxKeys.receive(table, held, held.position()))
                     .cause()
                     .isInstanceOfSatisfying(
                             SQLException.class,
@@ -170,47 +150,6 @@ abstract class InboxContract {
                                     .isTrue());
             batch.rollback();
             hanging.rollback();
-        }
-    }
-
-    @Test
-    void eventsOfABatchThatAreNotTakenAdvanceOnlyTheSequence() throws SQLException {
-        assertThat(batch("billing", List.of(event("a", 1, 0), event("a", 2, 1)), false))
-                .hasValue(List.of(Arrival.IN_ORDER, Arrival.IN_ORDER));
-
-        assertThat(number("SELECT COUNT(*) FROM outbox_inbox")).isZero();
-        assertThat(arrival("billing", event("a", 3, 2))).isEqualTo(Arrival.IN_ORDER);
-    }
-
-    private Optional<List<Arrival>> batch(String consumer, List<ReceivedEvent> events, boolean taken)
-            throws SQLException {
-        try (Connection connection = begin()) {
-            Optional<List<Arrival>> arrivals = InboxKeys.receiveAll(
-                    table(connection, consumer),
-                    events.stream()
-                            .map(event -> new InboxKeys.Member(event, event.position(), taken))
-                            .toList());
-            if (arrivals.isPresent()) {
-                connection.commit();
-            } else {
-                connection.rollback();
-            }
-            return arrivals;
-        }
-    }
-
-    private List<String> stored(String consumer) throws SQLException {
-        try (Connection connection = dataSource().getConnection()) {
-            return Sql.verbatim(connection)
-                    .strings(
-                            "SELECT event_id FROM outbox_inbox WHERE consumer = ? UNION ALL SELECT CONCAT(source,"
-                                    + " aggregatetype, aggregateid, last_sequence) FROM outbox_inbox_sequence"
-                                    + " WHERE consumer = ?",
-                            consumer,
-                            consumer)
-                    .stream()
-                    .sorted()
-                    .toList();
         }
     }
 

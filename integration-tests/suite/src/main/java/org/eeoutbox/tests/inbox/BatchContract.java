@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.tests.inbox.Bookkeeping.Ending;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Several events per transaction, with the server's own transactions and JPA provider. */
 interface BatchContract extends InboxFixture {
@@ -57,8 +58,9 @@ interface BatchContract extends InboxFixture {
         assertFailsAlone("requires-new");
     }
 
-    /** The hanging call writes only after its batch was rolled back, which must not commit either. */
+    /** The hanging call writes only after its batch was rolled back, which must not commit either. Other databases wait for it. */
     @Test
+    @EnabledIf(CaughtErrorContract.POSTGRESQL)
     default void aCallThatIgnoresTheInterruptDoesNotHoldItsNeighbours() throws Exception {
         Deposits deposits = new Deposits(this, "slow", Ending.HANG);
         try {

@@ -110,10 +110,10 @@ public final class BatchDelivery implements Batcher {
             ConsumerBatch batch = new ConsumerBatch(dispatcher, channel, consumer, tenant.scope(), watch);
             lanes.forEach(lane -> add(lane, consumer, batch, queues));
             if (batch.size() > 0 && !batch.run(current)) {
+                report(consumer, batch);
                 if (batch.isWithdrawn()) {
                     return false;
                 }
-                report(consumer, batch);
                 complete = false;
             }
         }

@@ -60,7 +60,7 @@ final class ConsumerBatch {
 
     /**
      * Calls the consumer in the order of {@link #add}, up to the first failure. If all calls succeed and commit, the consumer is
-     * done with the events. Otherwise they stay untouched.
+     * done with the events. Otherwise they are left to single delivery.
      *
      * @param current is given the transaction when it has begun, and null when it has ended
      * @return whether the consumer is done with them
@@ -93,18 +93,18 @@ final class ConsumerBatch {
 
     /** Returns whether the transaction may commit. */
     private boolean callAll(SharedTransaction transaction, TenantScope steps) {
-        List<SharedTransaction.Entry> entries = events.stream()
-                .map(Selected::selection)
-                .map(each -> new SharedTransaction.Entry(
-                        each.event().metadata(), !each.methods().isEmpty()))
-                .toList();
         Duration lockTimeout = dispatcher.settings(channel.name()).slowAfter();
-        if (!steps.call(() -> dispatcher.inRequest(() -> transaction.receive(consumer, entries, lockTimeout)))) {
-            return false;
-        }
+        steps.call(() -> dispatcher.inRequest(() -> {
+            transaction.begin(consumer, lockTimeout);
+            return true;
+        }));
         Call last = null;
         for (int i = 0; i < events.size() && transaction.difference().isEmpty(); i++) {
-            for (Invocation method : events.get(i).selection().methods()) {
+            Dispatcher.Selection selection = events.get(i).selection();
+            if (selection.methods().isEmpty()) {
+                dispatcher.skip(channel.name(), consumer, selection.event().metadata(), steps);
+            }
+            for (Invocation method : selection.methods()) {
                 last = method.call();
                 last.outcome().join(transaction);
                 if (!events.get(i).member().mayBeCalled(transaction, i == 0) || !begin(last)) {
@@ -113,6 +113,9 @@ final class ConsumerBatch {
                 }
                 failure = channel.caller().invoke(method, steps);
                 withdrawn = !watch.end();
+                if (failure.isEmpty() && transaction.hasCallCommitted()) {
+                    return true;
+                }
                 if (withdrawn || failure.isPresent()) {
                     return false;
                 }

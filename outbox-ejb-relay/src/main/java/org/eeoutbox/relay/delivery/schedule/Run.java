@@ -23,7 +23,7 @@ final class Run {
     final @Nullable Group group;
     final Thread thread;
 
-    /** One of its jobs was cancelled. */
+    /** One of its jobs was cancelled, or it is a batch that has taken too long. */
     boolean cancelled;
 
     /** Another thread has been told to roll back its batch. */
@@ -120,11 +120,18 @@ final class Run {
     /** Fails the current call, so that its transaction cannot commit, and interrupts it. Once for each call. */
     void interrupt(String reason, long now) {
         if (call != null && !interrupted) {
-            interrupted = true;
-            interruptedAt = now;
             call.outcome()
                     .fail(new CallTimeoutException(
                             "The call of " + call.method() + " was interrupted: " + reason + "."));
+            interrupt(now);
+        }
+    }
+
+    /** Interrupts the current call, once, and leaves it to the task whether its transaction commits. */
+    void interrupt(long now) {
+        if (call != null && !interrupted) {
+            interrupted = true;
+            interruptedAt = now;
             thread.interrupt();
         }
     }

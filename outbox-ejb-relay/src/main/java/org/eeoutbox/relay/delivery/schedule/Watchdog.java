@@ -56,7 +56,9 @@ final class Watchdog {
                     now);
         }
         if (run.isOverdue(settings.slowAfter(), now)) {
-            run.interrupt("its batch has outlasted '" + settings.key("slow-after") + "'", now);
+            // The call does not fail, since it may have committed by itself, and then nothing would repeat it.
+            run.cancelled = true;
+            run.interrupt(now);
         }
         boolean stuck = run.ignoresInterrupt(now);
         if (stuck && run.group != null) {

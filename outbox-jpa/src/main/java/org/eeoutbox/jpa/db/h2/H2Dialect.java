@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
@@ -48,6 +49,19 @@ public final class H2Dialect implements Dialect {
         String known = "SELECT COUNT(*) FROM OLD TABLE (MERGE INTO outbox_inbox (consumer, event_id, processed_at)"
                 + " KEY (consumer, event_id) VALUES (?, ?, CURRENT_TIMESTAMP))";
         return sql.number(known, consumer, eventId).orElseThrow() == 0;
+    }
+
+    @Override
+    public TransactionMark markTransaction(CallerSql sql) {
+        String query = "SELECT CAST(TRANSACTION_ID() AS bigint)";
+        OptionalLong id = sql.number(query);
+        return later -> id.isPresent() && later.number(query).equals(id);
+    }
+
+    /** The connection stays out of auto-commit. Only later DDL would commit, which is acceptable for development. */
+    @Override
+    public Optional<String> rollbackFromOutside() {
+        return Optional.of("ROLLBACK");
     }
 
     /** H2 keeps it for the connection. Its own lock timeout is short. */

@@ -3,11 +3,8 @@ package org.eeoutbox.jpa.db.mariadb;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.dialect.innodb.InnoDbDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -40,22 +37,12 @@ public final class MariaDbDialect extends InnoDbDialect {
     /** Assignments run from left to right. */
     @Override
     public OptionalLong advance(CallerSql sql, SequenceKey key, long sequence) {
-        return sql.number(upsertSequences(1, "sequence_before"), key.parameters(sequence));
-    }
-
-    @Override
-    public Map<SequenceKey, Long> advanceAll(CallerSql sql, SortedMap<SequenceKey, Long> sequences) {
-        return InboxDialect.sequencesBefore(sql.query(
-                upsertSequences(sequences.size(), SequenceKey.COLUMNS + ", sequence_before"),
-                InboxDialect.parameters(sequences)));
-    }
-
-    private static String upsertSequences(int rows, String returning) {
-        return "INSERT INTO outbox_inbox_sequence (" + SequenceKey.COLUMNS + ", last_sequence, seen_on) VALUES "
-                + Sql.repeat("(?, ?, ?, ?, ?, UTC_DATE())", rows)
-                + " ON DUPLICATE KEY UPDATE sequence_before = last_sequence,"
-                + " last_sequence = GREATEST(last_sequence, VALUES(last_sequence)), seen_on = VALUES(seen_on)"
-                + " RETURNING " + returning;
+        return sql.number(
+                "INSERT INTO outbox_inbox_sequence (" + SequenceKey.COLUMNS + ", last_sequence, seen_on)"
+                        + " VALUES (?, ?, ?, ?, ?, UTC_DATE()) ON DUPLICATE KEY UPDATE sequence_before = last_sequence,"
+                        + " last_sequence = GREATEST(last_sequence, VALUES(last_sequence)), seen_on = VALUES(seen_on)"
+                        + " RETURNING sequence_before",
+                key.parameters(sequence));
     }
 
     /**

@@ -7,13 +7,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.dialect.innodb.InnoDbDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -127,24 +124,6 @@ public final class MySqlDialect extends InnoDbDialect {
         return sql.number(
                 "SELECT sequence_before FROM outbox_inbox_sequence" + SequenceKey.WHERE + " FOR UPDATE",
                 key.parameters());
-    }
-
-    /** One look-up for each key, since a list of keys might be planned as a scan, which would lock other rows. */
-    @Override
-    public Map<SequenceKey, Long> advanceAll(CallerSql sql, SortedMap<SequenceKey, Long> sequences) {
-        sql.update(
-                "INSERT INTO outbox_inbox_sequence (" + SequenceKey.COLUMNS + ", last_sequence, seen_on) VALUES "
-                        + Sql.repeat("(?, ?, ?, ?, ?, UTC_DATE())", sequences.size())
-                        + " AS v (c, s, t, i, n, d) ON DUPLICATE KEY UPDATE sequence_before = last_sequence,"
-                        + " last_sequence = GREATEST(last_sequence, n), seen_on = d",
-                InboxDialect.parameters(sequences));
-        String lookUp = "(SELECT " + SequenceKey.COLUMNS + ", sequence_before FROM outbox_inbox_sequence"
-                + SequenceKey.WHERE + " FOR UPDATE)";
-        return InboxDialect.sequencesBefore(sql.query(
-                String.join(" UNION ALL ", Collections.nCopies(sequences.size(), lookUp)),
-                sequences.keySet().stream()
-                        .flatMap(key -> Stream.of(key.parameters()))
-                        .toArray()));
     }
 
     /**

@@ -9,12 +9,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -22,7 +18,6 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
-import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
@@ -48,17 +43,6 @@ public final class PostgreSqlDialect implements Dialect {
     private static final String RECEIVE_AND_ADVANCE = "WITH fresh AS (" + RECEIVE + ") "
             + upsertSequence("SELECT CAST(? AS varchar), CAST(? AS varchar), CAST(? AS varchar), CAST(? AS varchar),"
                     + " CAST(? AS bigint), " + TODAY + " FROM fresh");
-
-    /** Arrays keep the text the same for every size. No row comes back unless all keys are new, and then at least one. */
-    private static final String RECEIVE_AND_ADVANCE_ALL =
-            "WITH fresh AS (INSERT INTO outbox_inbox (consumer, event_id) SELECT CAST(? AS varchar), k"
-                    + " FROM unnest(CAST(? AS text[])) k ON CONFLICT DO NOTHING RETURNING 1),"
-                    + " complete AS (SELECT 1 FROM fresh HAVING count(*) = CAST(? AS bigint)), advanced AS ("
-                    + upsertSequence("SELECT CAST(? AS varchar), v.*, " + TODAY + " FROM unnest(CAST(? AS text[]),"
-                            + " CAST(? AS text[]), CAST(? AS text[]), CAST(? AS bigint[])) v (s, t, i, n)"
-                            + " WHERE EXISTS (SELECT 1 FROM complete)")
-                    + ", " + SequenceKey.COLUMNS + ") SELECT " + SequenceKey.COLUMNS
-                    + ", sequence_before FROM complete LEFT JOIN advanced ON true";
 
     @Override
     public Optional<DatabaseError> classify(SQLException error) {
@@ -207,9 +191,22 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
+    public TransactionMark markTransaction(CallerSql sql) {
+        OptionalLong id = sql.number("SELECT txid_current()");
+        return later -> later.number("SELECT txid_current_if_assigned()").equals(id);
+    }
+
+    /** After a plain ROLLBACK, pgjdbc 42.7.13 and later would commit each statement of an XA branch by itself. */
+    @Override
+    public Optional<String> rollbackFromOutside() {
+        return Optional.of("ROLLBACK AND CHAIN; SET TRANSACTION READ ONLY");
+    }
+
+    @Override
     public String abortAdvice() {
         return "Any failed statement aborts the transaction, and the database's log names it. For an expected error,"
-                + " use INSERT ... ON CONFLICT DO NOTHING, or roll back to a savepoint.";
+                + " use INSERT ... ON CONFLICT DO NOTHING, or roll back to a savepoint. With XA, that needs the SQL"
+                + " statements SAVEPOINT and ROLLBACK TO SAVEPOINT, since JDBC's methods are refused.";
     }
 
     @Override
@@ -222,29 +219,6 @@ public final class PostgreSqlDialect implements Dialect {
         Object[] parameters = {key.consumer(), eventId, key.consumer(), key.source(), key.type(), key.id(), sequence};
         List<Object[]> rows = sql.query(RECEIVE_AND_ADVANCE, parameters);
         return new Receipt(!rows.isEmpty(), CallerSql.firstNumber(rows));
-    }
-
-    @Override
-    public Optional<Map<SequenceKey, Long>> receiveAndAdvanceAll(
-            CallerSql sql, String consumer, SortedSet<String> eventIds, SortedMap<SequenceKey, Long> sequences) {
-        Set<SequenceKey> keys = sequences.keySet();
-        List<Object[]> rows = sql.query(
-                RECEIVE_AND_ADVANCE_ALL,
-                consumer,
-                array(eventIds.stream()),
-                eventIds.size(),
-                consumer,
-                array(keys.stream().map(SequenceKey::source)),
-                array(keys.stream().map(SequenceKey::type)),
-                array(keys.stream().map(SequenceKey::id)),
-                array(sequences.values().stream().map(String::valueOf)));
-        return rows.isEmpty() ? Optional.empty() : Optional.of(InboxDialect.sequencesBefore(rows));
-    }
-
-    /** A parameter in the text form of an array, which a native query can bind too. */
-    private static String array(Stream<String> values) {
-        return values.map(value -> '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
-                .collect(joining(",", "{", "}"));
     }
 
     private static String upsertSequence(String rows) {

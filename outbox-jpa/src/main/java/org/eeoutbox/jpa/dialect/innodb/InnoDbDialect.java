@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TimeZone;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -135,30 +135,25 @@ public abstract class InnoDbDialect implements Dialect {
     }
 
     @Override
-    public Optional<TransactionMark> transactionMark() {
-        return Optional.of(new SavepointMark());
+    public TransactionMark markTransaction(CallerSql sql) {
+        return SavepointMark.set(sql);
+    }
+
+    @Override
+    public Optional<Function<CallerSql, TransactionMark>> rollbackMark() {
+        return Optional.of(RollbackMark::set);
     }
 
     @Override
     public String abortAdvice() {
         return "A deadlock rolls back the whole transaction, with its savepoints, so it cannot be handled within the"
-                + " call. Without @Idempotent, a statement that commits implicitly, such as TRUNCATE, gives this"
-                + " error too.";
+                + " call.";
     }
 
     /** IGNORE would also cut values that are too long, but lengths are checked before. */
     @Override
     public boolean receive(CallerSql sql, String consumer, String eventId) {
         return sql.update("INSERT IGNORE INTO outbox_inbox (consumer, event_id) VALUES (?, ?)", consumer, eventId) > 0;
-    }
-
-    @Override
-    public boolean receiveAll(CallerSql sql, String consumer, SortedSet<String> eventIds) {
-        return eventIds.size()
-                == sql.update(
-                        "INSERT IGNORE INTO outbox_inbox (consumer, event_id) VALUES "
-                                + Sql.repeat("(?, ?)", eventIds.size()),
-                        eventIds.stream().flatMap(id -> Stream.of(consumer, id)).toArray());
     }
 
     @Override

@@ -30,7 +30,6 @@ import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
-import org.eeoutbox.internal.consumer.SharedTransaction.Entry;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -225,9 +224,12 @@ class RoutedShopIT {
         as(
                 "globex",
                 () -> bean(ConsumerSupport.class).share(batch -> {
-                    batch.receive(
-                            "billing", List.of(new Entry(foreign("globex", "7", 1), true)), Duration.ofSeconds(9));
-                    bean(Work.class).bill("batch");
+                    batch.begin("billing", Duration.ofSeconds(9));
+                    bean(Inbox.class)
+                            .process(
+                                    ReceivedEvent.of("/erp 7"),
+                                    "billing",
+                                    () -> bean(Work.class).bill("batch"));
                     return true;
                 }));
         bean(Consumers.class).onEvent(foreign("globex", "7", 1));

@@ -1,0 +1,17 @@
+package org.eeoutbox.tests.connection;
+
+import java.sql.SQLException;
+import org.eeoutbox.tests.Server;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/** With XA, where the pool and the database refuse most of the actions. */
+@ArquillianTest
+class XaConnectionIT extends ConnectionContract {
+
+    @Deployment
+    static WebArchive war() throws SQLException {
+        return StepsWar.on(Server.current().xa());
+    }
+}
