@@ -1,5 +1,6 @@
 package org.eeoutbox.lab;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
@@ -56,8 +57,10 @@ public enum DatabaseProduct {
         return xaDataSourceClass;
     }
 
-    /** The driver's jar. */
+    /** The driver's jar for a server: that of the class path, unless the folder {@code outbox.tests.drivers} has another. */
     public Path driverJar() {
-        return Classpath.jar(dataSourceClass);
+        String folder = System.getProperty("outbox.tests.drivers");
+        Path other = folder == null ? null : Path.of(folder, id() + ".jar");
+        return other != null && Files.exists(other) ? other : Classpath.jar(dataSourceClass);
     }
 }

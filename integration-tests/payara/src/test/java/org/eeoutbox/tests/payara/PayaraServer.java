@@ -101,7 +101,12 @@ public final class PayaraServer implements Server {
 
     /** In a property list a bare colon or equals sign separates. */
     private static String login(DatabaseServer server) {
-        String url = server.jdbcUrl() + (server instanceof MySql ? "?" + MySql.NO_CLIENT_CERTIFICATE : "");
+        String url = server.jdbcUrl()
+                + switch (server.product()) {
+                    case POSTGRESQL -> "";
+                    case MYSQL -> "?" + MySql.NO_CLIENT_CERTIFICATE;
+                    case MARIADB -> "?sslMode=disable"; // From version 4, its driver requires TLS by default.
+                };
         return "URL=" + url.replace(":", "\\:").replace("=", "\\=") + ":user=" + server.user() + ":password="
                 + server.password();
     }
