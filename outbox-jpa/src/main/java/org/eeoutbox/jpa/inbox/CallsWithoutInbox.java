@@ -94,11 +94,14 @@ public class CallsWithoutInbox {
         return new CommitProof.Trace(dialect, () -> mark.remains(TransactionSql.late(em)));
     }
 
-    /** Pools wrap their own exception, and have neither a database's error code nor the state of a lost connection. */
+    /**
+     * A refusal has neither a database's error code nor the state of a lost connection. Pools wrap their own exception, and the
+     * outbox's guard on Payara reports an invalid transaction state.
+     */
     private static boolean mayBeRefusedEnlistment(Exception failure) {
         return Causes.of(failure)
                 .anyMatch(cause -> cause instanceof SQLException sql
-                        && sql.getCause() != null
+                        && (sql.getCause() != null || "25000".equals(sql.getSQLState()))
                         && sql.getErrorCode() == 0
                         && !String.valueOf(sql.getSQLState()).startsWith("08"));
     }
