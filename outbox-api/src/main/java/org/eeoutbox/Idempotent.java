@@ -61,6 +61,9 @@ import java.lang.annotation.Target;
  * lets the second event of an aggregate pass when the first has failed. As with every interceptor, a call from within the
  * same bean is not seen.
  *
+ * <p>An override keeps the annotation of the method that it overrides or implements, unless it has its own. On a class, it
+ * applies to the methods that the class declares, also in its subclasses, and to the {@code @Incoming} methods that it inherits.
+ *
  * <p>A method that cannot be served fails the deployment.
  */
 @Documented

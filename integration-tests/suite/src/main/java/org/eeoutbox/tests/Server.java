@@ -55,6 +55,24 @@ public interface Server {
     Map<String, String> kafkaChannel();
 
     /**
+     * Whether CDI interceptors apply to a default method that an EJB inherits from its business interface.
+     *
+     * @return if not, the outbox refuses such an idempotent consumer
+     */
+    default boolean interceptsDefaultMethodsOfEjbs() {
+        return false;
+    }
+
+    /**
+     * Whether a no-interface view intercepts a method that its EJB inherits from a package-private class.
+     *
+     * @return if not, the outbox refuses such a consumer
+     */
+    default boolean interceptsBridgeMethodsOfEjbs() {
+        return true;
+    }
+
+    /**
      * Makes ready what the server needs from the lab, before its first boot.
      *
      * @param lab the running database and broker

@@ -1,7 +1,13 @@
 package org.eeoutbox.internal.consumer;
 
+import jakarta.enterprise.inject.Stereotype;
+import jakarta.interceptor.InterceptorBinding;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,25 +15,108 @@ import org.eeoutbox.Idempotent;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a consumer method's declaration says, for the dispatcher and the inbox alike. Goes by names, since a server may lack
- * Reactive Messaging.
+ * What a bean's method says as a consumer, for the dispatcher and the inbox alike. An override keeps the {@code @Incoming} and
+ * {@code @Idempotent} of the method that it overrides, unless it has its own. Goes by names, since a server may lack Reactive
+ * Messaging.
  *
- * @param method the method
+ * @param beanClass the bean's class
+ * @param declarations the implementation, then what it overrides or implements, nearest first, and then the bridge methods
  */
 @NullMarked
-public record ConsumerSignature(Method method) {
+public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
 
     private static final String MESSAGING = "org.eclipse.microprofile.reactive.messaging.";
 
     /**
+     * Resolves a method of a bean.
+     *
+     * @param type the bean's class, or a subclass that the container has generated
+     * @param method any of the method's declarations
+     * @return equal for all of them
+     */
+    public static ConsumerSignature of(Class<?> type, Method method) {
+        return type.isSynthetic()
+                ? of(type.getSuperclass(), method)
+                : new ConsumerSignature(type, new Overrides(type).of(method));
+    }
+
+    /**
+     * Finds the implementation.
+     *
+     * @return the method that a call runs
+     */
+    public Method method() {
+        return declarations.get(0);
+    }
+
+    /**
+     * Recognises the method in a view of its bean, which an EJB's class need not implement.
+     *
+     * @param other a method of the bean or of such a view
+     * @return whether it has the name and parameters of a declaration
+     */
+    public boolean matches(Method other) {
+        return other.getName().equals(method().getName())
+                && declarations.stream()
+                        .anyMatch(each -> Arrays.equals(each.getParameterTypes(), other.getParameterTypes()));
+    }
+
+    /**
+     * Resolves a type variable of one of the bean's supertypes.
+     *
+     * @param type any
+     * @return the argument that the bean gives it, or else the type itself
+     */
+    public Type resolve(Type type) {
+        return new Overrides(beanClass).resolve(type);
+    }
+
+    /**
+     * Finds out whether the container's subclass of the bean can override the method, as far as its access goes.
+     *
+     * @return false also for a package-private method of another package
+     */
+    public boolean isOverridable() {
+        return Overrides.isOverridableIn(method(), beanClass);
+    }
+
+    /**
+     * Finds the method's {@code @Idempotent}.
+     *
+     * @return that of the nearest declaration or its class, or else of a class that inherits the method
+     */
+    public Optional<Idempotent> idempotent() {
+        Stream<AnnotatedElement> declared = declarations.stream()
+                .filter(each -> !each.isBridge())
+                .flatMap(each -> Stream.of(each, each.getDeclaringClass()));
+        Stream<Class<?>> heirs = Stream.<Class<?>>iterate(
+                beanClass,
+                each -> each != null && method().getDeclaringClass().isAssignableFrom(each),
+                Class::getSuperclass);
+        return Stream.concat(declared, heirs)
+                .flatMap(each -> idempotent(each, 2).stream())
+                .findFirst();
+    }
+
+    /** As in CDI, a stereotype or another binding may carry it. */
+    private static Optional<Idempotent> idempotent(AnnotatedElement element, int depth) {
+        return Optional.ofNullable(element.getAnnotation(Idempotent.class))
+                .or(() -> Stream.of(element.getAnnotations())
+                        .map(Annotation::annotationType)
+                        .filter(each -> depth > 0
+                                && (each.isAnnotationPresent(Stereotype.class)
+                                        || each.isAnnotationPresent(InterceptorBinding.class)))
+                        .flatMap(each -> idempotent(each, depth - 1).stream())
+                        .findFirst());
+    }
+
+    /**
      * Reads the inbox's name for the consumer.
      *
-     * @return that of the method's {@code @Idempotent}, or else of its class's
+     * @return that of {@link #idempotent()}
      */
     public Optional<String> idempotentName() {
-        return Optional.ofNullable(method.getAnnotation(Idempotent.class))
-                .or(() -> Optional.ofNullable(method.getDeclaringClass().getAnnotation(Idempotent.class)))
-                .map(Idempotent::value);
+        return idempotent().map(Idempotent::value);
     }
 
     /**
@@ -36,10 +125,19 @@ public record ConsumerSignature(Method method) {
      * @return empty if it is not {@code @Incoming}
      */
     public List<String> channels() {
-        return Stream.of(method.getAnnotations())
+        return Stream.of(incoming().getAnnotations())
                 .flatMap(each -> channels(each).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** The declaration whose messaging annotations count. CDI does not list an interface's abstract methods. */
+    private Method incoming() {
+        return declarations.stream()
+                .filter(each -> !each.getDeclaringClass().isInterface() || !Modifier.isAbstract(each.getModifiers()))
+                .filter(each -> Stream.of(each.getAnnotations()).anyMatch(ConsumerSignature::isIncoming))
+                .findFirst()
+                .orElse(method());
     }
 
     /**
@@ -79,7 +177,10 @@ public record ConsumerSignature(Method method) {
      * @return whether it is {@code @Outgoing}
      */
     public boolean isOutgoing() {
-        return has(MESSAGING + "Outgoing", "io.smallrye.reactive.messaging.annotations.Outgoings");
+        return has(
+                Stream.of(method(), incoming()),
+                MESSAGING + "Outgoing",
+                "io.smallrye.reactive.messaging.annotations.Outgoings");
     }
 
     /**
@@ -95,10 +196,12 @@ public record ConsumerSignature(Method method) {
      * Looks for an annotation of MicroProfile Fault Tolerance.
      *
      * @param simpleName such as {@code Retry}
-     * @return whether the method or its class has it
+     * @return whether the implementation, its class or the bean's class has it
      */
     public boolean hasFaultTolerance(String simpleName) {
-        return has("org.eclipse.microprofile.faulttolerance." + simpleName);
+        return has(
+                Stream.of(method(), method().getDeclaringClass(), beanClass),
+                "org.eclipse.microprofile.faulttolerance." + simpleName);
     }
 
     /**
@@ -107,7 +210,7 @@ public record ConsumerSignature(Method method) {
      * @return the name of its strategy
      */
     public Optional<String> acknowledgment() {
-        return Stream.of(method.getAnnotations())
+        return Stream.of(incoming().getAnnotations())
                 .filter(each -> each.annotationType().getName().equals(MESSAGING + "Acknowledgment"))
                 .map(each -> value(each).toString())
                 .findFirst();
@@ -117,12 +220,14 @@ public record ConsumerSignature(Method method) {
      * Looks for annotations.
      *
      * @param names their full names
-     * @return whether the method or its class has one of them
+     * @return whether the implementation or its class has one of them
      */
     public boolean has(String... names) {
-        return Stream.concat(
-                        Stream.of(method.getAnnotations()),
-                        Stream.of(method.getDeclaringClass().getAnnotations()))
+        return has(Stream.of(method(), method().getDeclaringClass()), names);
+    }
+
+    private static boolean has(Stream<AnnotatedElement> places, String... names) {
+        return places.flatMap(each -> Stream.of(each.getAnnotations()))
                 .anyMatch(each -> List.of(names).contains(each.annotationType().getName()));
     }
 

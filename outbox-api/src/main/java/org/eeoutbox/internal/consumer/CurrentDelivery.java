@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.consumer;
 
+import jakarta.interceptor.InvocationContext;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,15 +12,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes a call from the dispatcher to the outbox's interceptors, past the method's signature.
  *
- * @param method the consumer
+ * @param signature the consumer
  * @param metadata its event
  * @param outcome collects how the call goes
  * @param request the id of the operator's {@link ReprocessRequest} that the call carries out, if it does
  */
 @NullMarked
-public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome outcome, Optional<UUID> request) {
+public record CurrentDelivery(
+        ConsumerSignature signature, EventMetadata metadata, CallOutcome outcome, Optional<UUID> request) {
 
     private static final ThreadLocal<CurrentDelivery> CURRENT = new ThreadLocal<>();
+
+    /**
+     * Finds the consumer's implementation.
+     *
+     * @return the method that the call runs
+     */
+    public Method method() {
+        return signature.method();
+    }
 
     /**
      * Calls the consumer on this thread.
@@ -58,10 +69,12 @@ public record CurrentDelivery(Method method, EventMetadata metadata, CallOutcome
     /**
      * Finds the event that is being delivered.
      *
-     * @param method an intercepted method
-     * @return empty unless the dispatcher is calling that very method on this thread
+     * @param call an intercepted call
+     * @return empty unless the dispatcher is calling that very method of that bean on this thread
      */
-    public static Optional<CurrentDelivery> of(Method method) {
-        return Optional.ofNullable(CURRENT.get()).filter(call -> call.method.equals(method));
+    public static Optional<CurrentDelivery> of(InvocationContext call) {
+        return Optional.ofNullable(CURRENT.get())
+                .filter(delivery -> delivery.signature.beanClass().isInstance(call.getTarget())
+                        && delivery.signature.matches(call.getMethod()));
     }
 }

@@ -7,56 +7,113 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer method that is ready to be called, through its bean's interceptors. Thread-safe. */
+/**
+ * A consumer method that is ready to be called, through its bean's interceptors. Thread-safe.
+ *
+ * @param unchecked whether {@link #requireInterception} is still due
+ */
 record ConsumerBean(
-        ConsumerMethod consumer, EventSelector selector, Bean<?> bean, Type view, Method target, Traits traits) {
+        ConsumerMethod consumer,
+        EventSelector selector,
+        Bean<?> bean,
+        Type view,
+        Method target,
+        Traits traits,
+        AtomicBoolean unchecked) {
 
     /** What every call needs to know of the method's declaration, read once. */
     record Traits(String name, boolean idempotent, boolean acksManually, boolean hasFallback) {}
 
-    private ConsumerBean(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, Type view, Method target) {
-        this(
-                consumer,
-                selector,
-                bean,
-                view,
-                target,
-                new Traits(
-                        consumer.name(),
-                        consumer.idempotentName().isPresent(),
-                        consumer.acksManually(),
-                        consumer.signature().hasFaultTolerance("Fallback")));
+    /** An EJB, and a bean that hides its class with {@code @Typed}, is called through one of its types that has the method. */
+    static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
+        ConsumerSignature signature = consumer.signature();
+        Optional<Map.Entry<Type, Method>> view = !ejb && bean.getTypes().contains(consumer.beanClass())
+                ? Optional.of(Map.entry(consumer.beanClass(), signature.method()))
+                : view(signature, bean);
+        if (ejb && view.isEmpty()) {
+            throw consumer.problem(
+                    "is not a business method of its EJB. Make it public, and add it to the local interface if there is one");
+        }
+        Method target = view.map(Map.Entry::getValue).orElse(signature.method());
+        target.setAccessible(true);
+        Traits traits = new Traits(
+                consumer.name(),
+                consumer.idempotentName().isPresent(),
+                consumer.acksManually(),
+                signature.hasFaultTolerance("Fallback"));
+        Type type = view.map(Map.Entry::getKey).orElse(Object.class);
+        if (ejb && bypassesEjbContainer(consumer, type, target)) {
+            throw notIntercepted(consumer);
+        }
+        return new ConsumerBean(
+                consumer, selector, bean, type, target, traits, new AtomicBoolean(!ejb && traits.idempotent()));
     }
 
-    /** An EJB is called through the business interface or the no-interface view that has the method. */
-    static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
-        Method method = consumer.method();
-        if (!ejb) {
-            method.setAccessible(true);
-            Type view = bean.getTypes().contains(consumer.beanClass()) ? consumer.beanClass() : Object.class;
-            return new ConsumerBean(consumer, selector, bean, view, method);
+    /**
+     * Open Liberty's no-interface view runs a bridge method on the proxy itself. A default method is known to be intercepted only
+     * by WildFly, and only in a business interface.
+     */
+    private static boolean bypassesEjbContainer(ConsumerMethod consumer, Type view, Method target) {
+        boolean noInterface = !ConsumerMethod.raw(view).isInterface();
+        if (noInterface && target.isBridge() && System.getProperty("wlp.install.dir") != null) {
+            return true;
         }
-        for (Type view : bean.getTypes()) {
-            for (Method each : ConsumerMethod.raw(view).getMethods()) {
-                if (each.getName().equals(method.getName())
-                        && Arrays.equals(each.getParameterTypes(), method.getParameterTypes())) {
-                    return new ConsumerBean(consumer, selector, bean, view, each);
-                }
-            }
+        return consumer.idempotentName().isPresent()
+                && consumer.signature().method().isDefault()
+                && (noInterface || System.getProperty("jboss.home.dir") == null);
+    }
+
+    /** Prefers the bean's own class, and a method to its bridge. */
+    private static Optional<Map.Entry<Type, Method>> view(ConsumerSignature signature, Bean<?> bean) {
+        return bean.getTypes().stream()
+                .flatMap(type -> Stream.of(ConsumerMethod.raw(type).getMethods())
+                        .filter(signature::matches)
+                        .map(method -> Map.entry(type, method)))
+                .min(Comparator.comparing(
+                                (Map.Entry<Type, Method> each) -> !each.getKey().equals(signature.beanClass()))
+                        .thenComparing(each -> each.getValue().isBridge()));
+    }
+
+    /**
+     * Weld intercepts a method by overriding it in a subclass, and silently omits some that have a bridge. Only an instance shows
+     * that subclass, so this comes before the first call. Afterwards, a failure would repeat the effect.
+     */
+    private <T> void requireInterception(BeanManager beans, Bean<T> typed, Object reference) {
+        Object instance = beans.isNormalScope(typed.getScope())
+                ? beans.getContext(typed.getScope()).get(typed, beans.createCreationalContext(typed))
+                : reference;
+        Method method = consumer.signature().method();
+        if (!instance.getClass().isSynthetic()
+                || Stream.of(instance.getClass().getDeclaredMethods())
+                        .noneMatch(each -> each.getName().equals(method.getName())
+                                && Arrays.equals(each.getParameterTypes(), method.getParameterTypes()))) {
+            throw notIntercepted(consumer);
         }
-        throw consumer.problem(
-                "is not a business method of its EJB. Make it public, and add it to the local interface if there is one");
+        unchecked.set(false);
+    }
+
+    private static OutboxConfigurationException notIntercepted(ConsumerMethod consumer) {
+        return consumer.problem(
+                "is not intercepted by the container, so it would run without its transaction and the inbox. Override it in "
+                        + consumer.beanClass().getSimpleName() + ", and call super");
     }
 
     /** Returns if the call has succeeded, and leaves nothing of it on the thread. */
@@ -74,6 +131,9 @@ record ConsumerBean(
         CreationalContext<?> context = beans.createCreationalContext(bean);
         try {
             Object instance = beans.getReference(bean, view, context);
+            if (unchecked.get()) {
+                requireInterception(beans, bean, instance);
+            }
             DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
             Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery.metadata(), attempt);
             Object result = delivery.call(() -> target.invoke(instance, arguments));
@@ -101,7 +161,7 @@ record ConsumerBean(
     }
 
     private Object[] arguments(@Nullable Object argument, EventMetadata event, Attempt attempt) {
-        return Arrays.stream(target.getParameterTypes())
+        return Arrays.stream(consumer.method().getParameterTypes())
                 .map(type ->
                         type == EventMetadata.class ? event.withAttempt(attempt.number(), attempt.last()) : argument)
                 .toArray();

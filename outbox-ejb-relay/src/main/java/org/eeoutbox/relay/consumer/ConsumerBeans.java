@@ -4,9 +4,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,8 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
+import org.eeoutbox.spi.EventClasses;
 
 /** Matches the planned consumer methods with the enabled beans, as CDI reports those. Thread-safe. */
 public final class ConsumerBeans {
@@ -32,11 +33,10 @@ public final class ConsumerBeans {
     /** Notes an enabled bean; throws if one of its consumers cannot be called. */
     public synchronized void add(ProcessManagedBean<?> event) {
         AnnotatedType<?> type = event.getAnnotatedBeanClass();
+        reportIncomingOnInterfaces(type.getJavaClass());
         for (ConsumerPlan plan : plans) {
             plan.methods().forEach((method, selector) -> {
-                if (method.beanClass() == type.getJavaClass()
-                        && !method.method().isBridge()
-                        && !isOverridden(method)) {
+                if (method.beanClass() == type.getJavaClass()) {
                     if (type.getMethods().stream().noneMatch(each -> each.isAnnotationPresent(Dispatched.class))) {
                         throw method.problem(
                                 "cannot be taken over from Reactive Messaging. Typed consumers need a server whose CDI is Weld");
@@ -49,20 +49,22 @@ public final class ConsumerBeans {
         }
     }
 
-    private List<ConsumerBean> of(String channel) {
-        return byChannel.computeIfAbsent(channel, name -> new ArrayList<>());
+    /** They stay unwired, as in Reactive Messaging: a bean may implement the interface only to delegate to the consumer. */
+    private static void reportIncomingOnInterfaces(Class<?> bean) {
+        EventClasses.hierarchy(bean).stream()
+                .filter(Class::isInterface)
+                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                .filter(each -> Stream.of(each.getAnnotations()).anyMatch(ConsumerSignature::isIncoming)
+                        && ConsumerSignature.of(bean, each).channels().isEmpty())
+                .forEach(each -> ConsumerLog.ONLY_ON_INTERFACE.log(
+                        null,
+                        bean.getName(),
+                        each.getName(),
+                        each.getDeclaringClass().getName()));
     }
 
-    /** CDI lists a superclass's method beside the one that overrides it. */
-    private boolean isOverridden(ConsumerMethod inherited) {
-        Method method = inherited.method();
-        return plans.stream()
-                .flatMap(plan -> plan.methods().keySet().stream())
-                .filter(other -> other.beanClass() == inherited.beanClass())
-                .map(ConsumerMethod::method)
-                .anyMatch(other -> !other.getDeclaringClass().isAssignableFrom(method.getDeclaringClass())
-                        && other.getName().equals(method.getName())
-                        && Arrays.equals(other.getParameterTypes(), method.getParameterTypes()));
+    private List<ConsumerBean> of(String channel) {
+        return byChannel.computeIfAbsent(channel, name -> new ArrayList<>());
     }
 
     private static void add(ConsumerBean added, List<ConsumerBean> others) {

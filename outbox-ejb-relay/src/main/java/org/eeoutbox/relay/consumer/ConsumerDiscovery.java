@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class ConsumerDiscovery {
             Pattern.compile("(io\\.(smallrye|openliberty)|com\\.ibm\\.ws|org\\.wildfly|fish\\.payara)\\.");
     private static final String CONFIGURATION_MAP = "java.util.Map<java.lang.String, java.lang.Object>";
 
+    private final List<ConsumerMethod> methods = new ArrayList<>();
     private final List<Map.Entry<ConsumerMethod, IncomingSwitch>> switches = new ArrayList<>();
     private final Set<Class<?>> eventClasses = new HashSet<>();
     private final Set<Class<?>> fired = new HashSet<>();
@@ -53,28 +55,40 @@ public final class ConsumerDiscovery {
                     .filter(each -> each != Object.class)
                     .forEach(each -> (isOfAnotherWar(javaClass) ? firedByOtherWars : firedAs).add(each));
         }
-        if (Modifier.isAbstract(javaClass.getModifiers())
-                || type.getMethods().stream()
-                        .allMatch(method -> incoming(method).isEmpty())) {
+        List<ConsumerMethod> declared = new ArrayList<>();
+        for (AnnotatedMethod<?> method : type.getMethods()) {
+            incoming(method)
+                    .map(ConsumerSignature::channels)
+                    .ifPresent(
+                            channels -> declared.add(new ConsumerMethod(javaClass, method.getJavaMember(), channels)));
+        }
+        if (Modifier.isAbstract(javaClass.getModifiers()) || declared.isEmpty()) {
             return;
         }
         if (isOfAnotherWar(javaClass)) {
             otherWarConsumes = true;
             return;
         }
-        for (var method : event.configureAnnotatedType().methods()) {
-            incoming(method.getAnnotated()).map(IncomingSwitch::new).ifPresent(incoming -> {
-                ConsumerMethod consumer =
-                        new ConsumerMethod(javaClass, method.getAnnotated().getJavaMember(), incoming.channels());
-                if (consumer.unsupported().isEmpty()) {
-                    method.remove(ConsumerSignature::isIncoming).add(incoming.annotation());
+        methods.addAll(declared);
+        for (ConsumerMethod consumer : declared) {
+            if (!consumer.yieldsToOneOf(declared) && consumer.unsupported().isEmpty()) {
+                prepare(consumer, event.configureAnnotatedType());
+            }
+        }
+    }
+
+    /** Changes all declarations, since containers differ in which one they intercept. */
+    private void prepare(ConsumerMethod consumer, AnnotatedTypeConfigurator<?> type) {
+        type.filterMethods(each -> consumer.signature().declarations().contains(each.getJavaMember()))
+                .forEach(method -> {
+                    incoming(method.getAnnotated()).map(IncomingSwitch::new).ifPresent(incoming -> {
+                        method.remove(ConsumerSignature::isIncoming).add(incoming.annotation());
+                        switches.add(Map.entry(consumer, incoming));
+                    });
                     if (consumer.isInterceptable()) {
                         method.add(new TransactionWatched.Literal());
                     }
-                }
-                switches.add(Map.entry(consumer, incoming));
-            });
-        }
+                });
     }
 
     private static boolean isOfAnotherWar(Class<?> type) {
@@ -100,17 +114,13 @@ public final class ConsumerDiscovery {
     /** What has been discovered so far. */
     public synchronized ConsumerFacts facts() {
         return new ConsumerFacts(
-                switches.stream().map(Map.Entry::getKey).toList(),
-                Set.copyOf(eventClasses),
-                Set.copyOf(fired),
-                firedClasses(),
-                customized);
+                List.copyOf(methods), Set.copyOf(eventClasses), Set.copyOf(fired), firedClasses(), customized);
     }
 
     /** Hides methods from Reactive Messaging. */
-    public synchronized void takeOver(Collection<ConsumerMethod> methods) {
+    public synchronized void takeOver(Collection<ConsumerMethod> planned) {
         switches.stream()
-                .filter(each -> methods.contains(each.getKey()))
+                .filter(each -> planned.contains(each.getKey()))
                 .forEach(each -> each.getValue().takeOver());
     }
 

@@ -1,16 +1,16 @@
 package org.eeoutbox.relay.consumer;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eeoutbox.Outboxed;
 
 /**
  * What CDI's discovery has shown of an application's consumers and event classes. Immutable.
  *
- * @param methods the {@code @Incoming} methods
+ * @param methods the declarations with {@code @Incoming}, of which one method may have several
  * @param eventClasses the classes that are marked {@link Outboxed}
  * @param injected those among them that the application injects an {@code Event} for
  * @param fired the marked classes that fit an injected {@code Event}, which may be of a supertype or a subtype
@@ -26,11 +26,19 @@ public record ConsumerFacts(
     /** The channels that the methods name, sorted. */
     public Set<String> channels() {
         return methods.stream()
+                .filter(each -> !each.yieldsToOneOf(methods))
                 .flatMap(each -> each.channels().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Each of a channel's methods once. */
     List<ConsumerMethod> methodsOf(String channel) {
+        return declarationsOf(channel).stream()
+                .filter(each -> !each.yieldsToOneOf(methods))
+                .toList();
+    }
+
+    List<ConsumerMethod> declarationsOf(String channel) {
         return methods.stream()
                 .filter(each -> each.channels().contains(channel))
                 .toList();
@@ -38,17 +46,21 @@ public record ConsumerFacts(
 
     /** The first {@code @Idempotent} name, which must not change anyway, or else the first class; then the channel. */
     String group(String channel) {
-        List<ConsumerMethod> all = methodsOf(channel);
-        return Stream.concat(
-                                all.stream()
-                                        .flatMap(each -> each.idempotentName().stream())
-                                        .sorted(),
-                                all.stream()
-                                        .map(each -> each.beanClass().getName())
-                                        .sorted())
-                        .findFirst()
-                        .orElseThrow()
+        return groupName(channel)
+                        .orElseGet(() -> declarationsOf(channel).stream()
+                                .map(each -> each.beanClass().getName())
+                                .sorted()
+                                .findFirst()
+                                .orElseThrow())
                 + "." + channel;
+    }
+
+    /** Overridden names count and inherited ones do not, as in every release: another group would read the topic again. */
+    Optional<String> groupName(String channel) {
+        return declarationsOf(channel).stream()
+                .flatMap(each -> each.declaredName().stream())
+                .sorted()
+                .findFirst();
     }
 
     boolean usesInbox(String channel) {

@@ -6,7 +6,6 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.List;
@@ -17,13 +16,17 @@ import java.util.regex.Pattern;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventId;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
-import org.jspecify.annotations.Nullable;
 
-/** An {@code @Incoming} method of a bean class, and what its signature says. */
-public record ConsumerMethod(Class<?> beanClass, Method method, List<String> channels) {
+/**
+ * An {@code @Incoming} method of a bean class, and what its signature says.
+ *
+ * @param method the declaration that has the annotation, which the bean may override
+ */
+public record ConsumerMethod(ConsumerSignature signature, Method method, List<String> channels) {
 
     private static final String MESSAGE = "org.eclipse.microprofile.reactive.messaging.Message";
     private static final Pattern OF_CONNECTOR = Pattern.compile(
@@ -33,12 +36,31 @@ public record ConsumerMethod(Class<?> beanClass, Method method, List<String> cha
     private static final Pattern HEADER_ACCESSOR =
             Pattern.compile("(headers|getHeaders|getProperties)/0|(getValue|getStringProperty)/1");
 
-    String name() {
-        return beanClass.getName() + "." + method.getName();
+    public ConsumerMethod(Class<?> beanClass, Method method, List<String> channels) {
+        this(ConsumerSignature.of(beanClass, method), method, channels);
     }
 
-    ConsumerSignature signature() {
-        return new ConsumerSignature(method);
+    Class<?> beanClass() {
+        return signature.beanClass();
+    }
+
+    String name() {
+        return beanClass().getName() + "." + method.getName();
+    }
+
+    /** Whether this is a bridge or an overridden declaration, and one of the others speaks for the method. */
+    boolean yieldsToOneOf(List<ConsumerMethod> others) {
+        List<Method> nearestFirst = signature.declarations();
+        return others.stream()
+                .anyMatch(other -> other.signature.equals(signature)
+                        && nearestFirst.indexOf(other.method) < nearestFirst.indexOf(method));
+    }
+
+    /** The {@code @Idempotent} name that stands beside this declaration, on the method or its class. */
+    Optional<String> declaredName() {
+        return Optional.ofNullable(method.getAnnotation(Idempotent.class))
+                .or(() -> Optional.ofNullable(method.getDeclaringClass().getAnnotation(Idempotent.class)))
+                .map(Idempotent::value);
     }
 
     Optional<String> idempotentName() {
@@ -47,7 +69,7 @@ public record ConsumerMethod(Class<?> beanClass, Method method, List<String> cha
 
     /** Without the package, so that moving the class does not strand its parked events. */
     String consumerName() {
-        return idempotentName().orElseGet(beanClass::getSimpleName);
+        return idempotentName().orElseGet(beanClass()::getSimpleName);
     }
 
     Parameter payload() {
@@ -73,12 +95,12 @@ public record ConsumerMethod(Class<?> beanClass, Method method, List<String> cha
 
     /** Whether the container lets only one thread at a time into the bean, which is the default for a singleton EJB. */
     boolean isWriteLockedSingleton() {
-        return ejbAnnotation(beanClass, "Singleton").isPresent()
-                && ejbAnnotation(beanClass, "ConcurrencyManagement")
+        return ejbAnnotation(beanClass(), "Singleton").isPresent()
+                && ejbAnnotation(beanClass(), "ConcurrencyManagement")
                         .filter(text -> text.contains("BEAN"))
                         .isEmpty()
-                && ejbAnnotation(method, "Lock")
-                        .or(() -> ejbAnnotation(method.getDeclaringClass(), "Lock"))
+                && ejbAnnotation(signature.method(), "Lock")
+                        .or(() -> ejbAnnotation(signature.method().getDeclaringClass(), "Lock"))
                         .filter(text -> text.contains("READ"))
                         .isEmpty();
     }
@@ -101,21 +123,7 @@ public record ConsumerMethod(Class<?> beanClass, Method method, List<String> cha
             Type bound = wildcard.getUpperBounds()[0];
             type = bound.equals(Object.class) ? byte[].class : bound;
         }
-        return resolve(type, beanClass);
-    }
-
-    /** Replaces a type variable of a superclass with the argument that its subclass gives it. */
-    private Type resolve(Type type, @Nullable Class<?> subclass) {
-        if (subclass == null || !(type instanceof TypeVariable)) {
-            return type;
-        }
-        if (subclass.getGenericSuperclass() instanceof ParameterizedType parent) {
-            int index = List.<Type>of(raw(parent).getTypeParameters()).indexOf(type);
-            if (index >= 0) {
-                return resolve(parent.getActualTypeArguments()[index], beanClass);
-            }
-        }
-        return resolve(type, subclass.getSuperclass());
+        return signature.resolve(type);
     }
 
     static Class<?> raw(Type type) {
@@ -173,8 +181,8 @@ public record ConsumerMethod(Class<?> beanClass, Method method, List<String> cha
 
     /** Whether the container can put an interceptor around the method without failing the deployment. */
     boolean isInterceptable() {
-        return !Modifier.isFinal(beanClass.getModifiers() | method.getModifiers())
-                && Arrays.stream(beanClass.getDeclaredConstructors())
+        return !Modifier.isFinal(beanClass().getModifiers() | signature.method().getModifiers())
+                && Arrays.stream(beanClass().getDeclaredConstructors())
                         .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()));
     }
 

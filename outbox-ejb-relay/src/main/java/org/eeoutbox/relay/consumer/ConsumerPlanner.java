@@ -130,7 +130,9 @@ public final class ConsumerPlanner {
                         && methods.stream().noneMatch(ConsumerMethod::takesMessage)
                         && reader.deserializer(channel, channel, incoming).isPresent());
         return (callable && reader.isDirect(incoming))
-                || methods.stream().anyMatch(ConsumerMethod::needsDispatcher)
+                // With bridges and overridden methods, since a channel that changes hands would change its group.
+                || (callable ? facts.declarationsOf(channel) : methods)
+                        .stream().anyMatch(ConsumerMethod::needsDispatcher)
                 || (raw
                         && !facts.convertsPayloads()
                         && methods.stream().anyMatch(ConsumerMethod::takesApplicationClass));
@@ -251,7 +253,7 @@ public final class ConsumerPlanner {
                         .map(group -> ", in the group '" + group + "'")
                         .orElse("");
         notices.add(Notice.of(ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
-        if (!facts.usesInbox(channel)
+        if (facts.groupName(channel).isEmpty()
                 && source.defaults().containsKey("group.id")
                 && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
                         .value("group.id")

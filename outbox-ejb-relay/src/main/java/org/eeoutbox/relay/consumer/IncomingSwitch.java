@@ -4,8 +4,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.List;
-import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
 
 /**
@@ -27,10 +25,6 @@ final class IncomingSwitch implements InvocationHandler {
     Annotation annotation() {
         Class<?>[] types = {incoming.annotationType(), Dispatched.class};
         return (Annotation) Proxy.newProxyInstance(IncomingSwitch.class.getClassLoader(), types, this);
-    }
-
-    List<String> channels() {
-        return ConsumerSignature.channels(incoming);
     }
 
     void takeOver() {

@@ -57,7 +57,7 @@ public final class Invocation {
             request.activate();
             Object payload = invoker.payload(target, choice, call.event());
             CurrentDelivery delivery = new CurrentDelivery(
-                    target.consumer().method(), call.event().metadata(), call.outcome(), attempt.request());
+                    target.consumer().signature(), call.event().metadata(), call.outcome(), attempt.request());
             target.call(invoker.beanManager(), invoker.support(), payload, delivery, attempt);
             return true;
         }

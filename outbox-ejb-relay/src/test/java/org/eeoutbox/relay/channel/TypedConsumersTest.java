@@ -178,6 +178,27 @@ class TypedConsumersTest {
         void on(Plain event) {}
     }
 
+    static class Renamed extends IdempotentPojo {
+        @Override
+        @Incoming("in")
+        @Idempotent("shipping")
+        void on(Plain event) {}
+    }
+
+    @Idempotent("audit")
+    static class NamedOnTheBean extends Pojo {}
+
+    interface Declaring {
+        @Incoming("in")
+        @Idempotent("audit")
+        void on(Plain event);
+    }
+
+    static class Implementing implements Declaring {
+        @Override
+        public void on(Plain event) {}
+    }
+
     /** The inbox's part, which the server suites cover. */
     static class JsonOnly implements ConsumerSupport {
         @Override
@@ -402,6 +423,17 @@ class TypedConsumersTest {
                 onFailure);
 
         assertThat(attributes("in").containsKey("group.id")).isEqualTo(grouped);
+    }
+
+    /** It is the group of release 5, although no consumer has that name. Another one would read the topic again. */
+    @Test
+    void theDefaultGroupComesFromTheAnnotationsBesideIncoming() {
+        start(
+                List.of(Raw.class, Renamed.class, NamedOnTheBean.class, Implementing.class),
+                IN + "connector",
+                "keeping-kafka");
+
+        assertThat(attributes("in")).containsEntry("group.id", "billing.in");
     }
 
     private static Map<String, String> attributes(String channel) {

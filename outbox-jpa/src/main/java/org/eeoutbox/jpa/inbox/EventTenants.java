@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.tenant.TenantCall;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.wiring.JdbcStores;
@@ -32,7 +33,7 @@ public class EventTenants {
      */
     record Origin(Optional<EventMetadata> metadata, Optional<String> tenant) {}
 
-    private final Map<Method, IdempotentMethod> methods = new ConcurrentHashMap<>();
+    private final Map<Map.Entry<Class<?>, Method>, IdempotentMethod> methods = new ConcurrentHashMap<>();
 
     @Inject
     private JdbcStores stores;
@@ -48,7 +49,9 @@ public class EventTenants {
     }
 
     IdempotentMethod method(InvocationContext call) {
-        return methods.computeIfAbsent(call.getMethod(), IdempotentMethod::of);
+        return methods.computeIfAbsent(
+                Map.entry(call.getTarget().getClass(), call.getMethod()),
+                key -> IdempotentMethod.of(ConsumerSignature.of(key.getKey(), key.getValue())));
     }
 
     /** Throws if the event has attributes, but no valid tenant. */

@@ -54,7 +54,7 @@ public class IdempotentInterceptor {
     @AroundInvoke
     Object once(InvocationContext call) throws Exception {
         outbox.awaitStart();
-        Optional<CurrentDelivery> dispatched = CurrentDelivery.of(call.getMethod());
+        Optional<CurrentDelivery> dispatched = CurrentDelivery.of(call);
         if (dispatched.isPresent()) {
             return typed(call, dispatched.get());
         }
@@ -112,7 +112,7 @@ public class IdempotentInterceptor {
                 throw new OutboxTransactionRequiredException(
                         "The consumer has suspended the transaction of its batch.");
             }
-            String consumer = IdempotentMethod.consumerOf(delivery.method());
+            String consumer = IdempotentMethod.consumerOf(delivery.signature());
             ReceivedEvent event = identify(delivery, consumer);
             Inbox.Work<Exception> work = () -> {
                 outcome.requireCommittable(call.proceed());

@@ -30,13 +30,15 @@ final class IdempotentMethod {
     private static final String MESSAGE = "org.eclipse.microprofile.reactive.messaging.Message";
     private static final Set<String> UNSAFE_ACKNOWLEDGMENT = Set.of("PRE_PROCESSING", "NONE");
 
+    private final ConsumerSignature signature;
     private final Method method;
     private final String consumer;
     private final int carrier;
     private final int[] withHeaders;
 
-    private IdempotentMethod(Method method, String consumer, int carrier) {
-        this.method = method;
+    private IdempotentMethod(ConsumerSignature signature, String consumer, int carrier) {
+        this.signature = signature;
+        this.method = signature.method();
         this.consumer = consumer;
         this.carrier = carrier;
         this.withHeaders = IntStream.range(0, method.getParameterCount())
@@ -49,8 +51,8 @@ final class IdempotentMethod {
      *
      * @throws OutboxConfigurationException if it cannot be served
      */
-    static IdempotentMethod of(Method method) {
-        IdempotentMethod checked = new IdempotentMethod(method, consumerOf(method), carrier(method));
+    static IdempotentMethod of(ConsumerSignature signature) {
+        IdempotentMethod checked = new IdempotentMethod(signature, consumerOf(signature), carrier(signature));
         checked.checkMessageParameter();
         checked.checkReturnType();
         checked.checkMessaging();
@@ -58,21 +60,29 @@ final class IdempotentMethod {
     }
 
     /** The checked name of the method's consumer. That is all the inbox needs of a typed consumer. */
-    static String consumerOf(Method method) {
-        String consumer = new ConsumerSignature(method)
+    static String consumerOf(ConsumerSignature signature) {
+        Method method = signature.method();
+        String consumer = signature
                 .idempotentName()
                 .orElseThrow(() -> problem(
                         method, "is intercepted as @Idempotent but lacks the annotation. Annotate the method itself"));
-        checkInterception(method);
+        checkInterception(signature);
         checkConsumer(method, consumer);
         return consumer;
     }
 
     /** What no subclass can override is called past all interceptors. */
-    private static void checkInterception(Method method) {
+    private static void checkInterception(ConsumerSignature signature) {
+        Method method = signature.method();
         int hidden = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL);
         if (hidden != 0) {
             throw problem(method, "is " + Modifier.toString(hidden) + ", so the inbox would be bypassed. Remove that");
+        }
+        if (!signature.isOverridable()) {
+            throw problem(
+                    method,
+                    "is package-private, so the inbox would be bypassed in "
+                            + signature.beanClass().getName() + ". Make it protected or public");
         }
     }
 
@@ -85,10 +95,11 @@ final class IdempotentMethod {
         }
     }
 
-    private static int carrier(Method method) {
+    private static int carrier(ConsumerSignature signature) {
+        Method method = signature.method();
         Parameter[] parameters = method.getParameters();
         for (int i = 0; i < parameters.length; i++) {
-            if (parameters[i].isAnnotationPresent(EventId.class)) {
+            if (isEventId(signature, i)) {
                 Class<?> type = parameters[i].getType();
                 if (type != String.class && type != UUID.class) {
                     throw problem(method, "has an @EventId of type " + type.getName() + ". Make it a String or a UUID");
@@ -106,6 +117,11 @@ final class IdempotentMethod {
                 method,
                 "has no parameter that provides the event's id. Add one: EventMetadata, a Message, a Kafka ConsumerRecord, the"
                         + " metadata of the connector, or the id itself as a String or UUID marked with @EventId");
+    }
+
+    private static boolean isEventId(ConsumerSignature signature, int parameter) {
+        return signature.declarations().stream()
+                .anyMatch(each -> each.getParameters()[parameter].isAnnotationPresent(EventId.class));
     }
 
     private void checkMessageParameter() {
@@ -138,7 +154,6 @@ final class IdempotentMethod {
     }
 
     private void checkMessaging() {
-        ConsumerSignature signature = new ConsumerSignature(method);
         if (takesMessage() && signature.has("jakarta.transaction.Transactional")) {
             throw problem(
                     method,
@@ -177,9 +192,17 @@ final class IdempotentMethod {
         return method;
     }
 
+    /** Whether both beans have the method from one {@code @Idempotent} declaration, as an alternative and its original do. */
+    boolean isInheritedWith(IdempotentMethod other) {
+        return signature.declarations().stream()
+                .filter(other.signature.declarations()::contains)
+                .anyMatch(each -> each.isAnnotationPresent(Idempotent.class)
+                        || each.getDeclaringClass().isAnnotationPresent(Idempotent.class));
+    }
+
     /** The channels that the method reads; empty if it is not called by Reactive Messaging. */
     Set<String> channels() {
-        return new TreeSet<>(new ConsumerSignature(method).channels());
+        return new TreeSet<>(signature.channels());
     }
 
     boolean takesMessage() {
@@ -188,8 +211,7 @@ final class IdempotentMethod {
 
     /** Whether the caller says what the event's id is, where otherwise its headers do. */
     boolean takesId() {
-        Parameter parameter = method.getParameters()[carrier];
-        return parameter.isAnnotationPresent(EventId.class) || parameter.getType() == ReceivedEvent.class;
+        return isEventId(signature, carrier) || method.getParameterTypes()[carrier] == ReceivedEvent.class;
     }
 
     /** The attributes and headers of a call's event; empty if no argument has any. */
@@ -211,7 +233,7 @@ final class IdempotentMethod {
     /** Reads the event from all arguments: one that looks like headers may be the body. */
     Delivery delivery(Object[] arguments, ClassLoader application, Consumer<Throwable> nack) {
         List<Object> passed = Arrays.asList(arguments.clone());
-        if (method.getParameters()[carrier].isAnnotationPresent(EventId.class)) {
+        if (isEventId(signature, carrier)) {
             Object id = Optional.ofNullable(carrier(arguments)).orElseThrow(this::withoutId);
             return new Delivery(ReceivedEvent.of(id.toString()), passed);
         }

@@ -8,7 +8,6 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
-import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -23,13 +22,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.EventClasses;
 
 /** Finds the consumers of an application and checks their methods. What is wrong fails the deployment. */
 public class InboxExtension implements Extension {
@@ -37,9 +39,9 @@ public class InboxExtension implements Extension {
     private static final Pattern MESSAGE_HOOK = Pattern.compile(
             "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
 
-    private final Map<Method, IdempotentMethod> methods = new LinkedHashMap<>();
+    private final List<IdempotentMethod> methods = new ArrayList<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
-    private final Map<Method, Set<Annotation>> annotations = new LinkedHashMap<>();
+    private final Map<ConsumerSignature, List<Annotation>> annotations = new LinkedHashMap<>();
     private final Set<String> typedConsumers = new TreeSet<>();
     private Config config;
     private volatile boolean customized;
@@ -48,23 +50,52 @@ public class InboxExtension implements Extension {
     public InboxExtension() {}
 
     /** After the relay's extension, whose stand-in for {@code @Incoming} later reveals the typed consumers. */
-    void collect(
-            @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) @WithAnnotations(Idempotent.class)
-                    ProcessAnnotatedType<?> type) {
-        AnnotatedType<?> annotated = type.getAnnotatedType();
-        if (annotated.isAnnotationPresent(Interceptor.class)
-                || ApplicationLoader.isOfAnother(
-                        InboxExtension.class, annotated.getJavaClass().getClassLoader())) {
+    void collect(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) ProcessAnnotatedType<?> event) {
+        AnnotatedType<?> type = event.getAnnotatedType();
+        Class<?> bean = type.getJavaClass();
+        if (type.isAnnotationPresent(Interceptor.class)
+                || Modifier.isAbstract(bean.getModifiers())
+                || ApplicationLoader.isOfAnother(InboxExtension.class, bean.getClassLoader())) {
             return;
         }
-        for (AnnotatedMethod<?> each : annotated.getMethods()) {
-            Method method = each.getJavaMember();
-            boolean marked = each.isAnnotationPresent(Idempotent.class)
-                    || method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method);
-            if (marked) {
-                annotations.put(method, each.getAnnotations());
-            }
+        for (ConsumerSignature signature : idempotentMethods(type)) {
+            List<Annotation> all = new ArrayList<>();
+            annotations.put(signature, all);
+            // CDI inherits no binding, and containers differ in which declaration they intercept.
+            event.configureAnnotatedType()
+                    .filterMethods(each -> signature.declarations().contains(each.getJavaMember()))
+                    .forEach(each -> {
+                        all.addAll(each.getAnnotated().getAnnotations());
+                        signature
+                                .idempotent()
+                                .ifPresent(binding -> each.remove(Idempotent.class::isInstance)
+                                        .add(binding));
+                    });
         }
+    }
+
+    private static List<ConsumerSignature> idempotentMethods(AnnotatedType<?> type) {
+        Class<?> bean = type.getJavaClass();
+        Stream<Method> ofInterfaces = EventClasses.hierarchy(bean).stream()
+                .filter(Class::isInterface)
+                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                .filter(each -> each.isAnnotationPresent(Idempotent.class) && isBusiness(each));
+        Stream<Method> listed = type.getMethods().stream()
+                .filter(each -> isIdempotent(bean, each))
+                .map(AnnotatedMethod::getJavaMember);
+        return Stream.concat(listed, ofInterfaces)
+                .map(each -> ConsumerSignature.of(bean, each))
+                .distinct()
+                .toList();
+    }
+
+    /** A class's annotation covers the methods that it declares, and of the inherited ones only the consumers. */
+    private static boolean isIdempotent(Class<?> bean, AnnotatedMethod<?> annotated) {
+        Method method = annotated.getJavaMember();
+        return annotated.isAnnotationPresent(Idempotent.class)
+                || (method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method))
+                || (annotated.getAnnotations().stream().anyMatch(ConsumerSignature::isIncoming)
+                        && ConsumerSignature.of(bean, method).idempotent().isPresent());
     }
 
     private static boolean isBusiness(Method method) {
@@ -85,15 +116,15 @@ public class InboxExtension implements Extension {
 
     void check(@Observes AfterBeanDiscovery discovery) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(InboxExtension.class));
-        for (Method method : annotations.keySet()) {
+        for (ConsumerSignature method : annotations.keySet()) {
             if (annotations.get(method).stream().anyMatch(each -> each.annotationType() == Dispatched.class)) {
                 attempt(() -> typedConsumers.add(IdempotentMethod.consumerOf(method)));
             } else {
-                attempt(() -> methods.put(method, IdempotentMethod.of(method)));
+                attempt(() -> methods.add(IdempotentMethod.of(method)));
             }
         }
         attempt(this::checkConsumers);
-        for (IdempotentMethod method : methods.values()) {
+        for (IdempotentMethod method : methods) {
             for (String channel : method.channels()) {
                 attempt(() -> new IncomingChannel(channel, config)
                         .check(method, customized)
@@ -120,11 +151,11 @@ public class InboxExtension implements Extension {
     /** Under one name the second method would never get to see what the first has processed. */
     private void checkConsumers() {
         Map<String, IdempotentMethod> owners = new HashMap<>();
-        for (IdempotentMethod method : methods.values()) {
+        for (IdempotentMethod method : methods) {
             Set<String> channels = method.channels().isEmpty() ? Set.of("") : method.channels();
             for (String channel : channels) {
                 IdempotentMethod owner = owners.put(method.consumer() + '\n' + channel, method);
-                if (owner != null) {
+                if (owner != null && !owner.isInheritedWith(method)) {
                     throw new OutboxConfigurationException("The methods " + name(owner) + " and " + name(method)
                             + " are both @Idempotent(\"" + method.consumer()
                             + "\"): only one of them would process each event. Give them different names.");
@@ -154,7 +185,7 @@ public class InboxExtension implements Extension {
      */
     Collection<String> consumers() {
         Set<String> consumers = new TreeSet<>(typedConsumers);
-        methods.values().forEach(method -> consumers.add(method.consumer()));
+        methods.forEach(method -> consumers.add(method.consumer()));
         return consumers;
     }
 

@@ -50,7 +50,7 @@ public class TenantInterceptor {
     @AroundInvoke
     @Nullable
     Object enter(InvocationContext call) throws Exception {
-        if (CurrentDelivery.of(call.getMethod()).isPresent()) {
+        if (CurrentDelivery.of(call).isPresent()) {
             return call.proceed();
         }
         outbox.awaitStart();

@@ -40,9 +40,8 @@ public class TransactionWatch implements Serializable {
     @AroundInvoke
     @Nullable
     Object watch(InvocationContext call) throws Exception {
-        CallOutcome outcome = CurrentDelivery.of(call.getMethod())
-                .map(CurrentDelivery::outcome)
-                .orElse(null);
+        CallOutcome outcome =
+                CurrentDelivery.of(call).map(CurrentDelivery::outcome).orElse(null);
         if (outcome == null || !transaction.exists()) {
             return call.proceed();
         }

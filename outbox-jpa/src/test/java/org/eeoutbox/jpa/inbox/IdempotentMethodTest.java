@@ -24,6 +24,7 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -194,6 +195,6 @@ class IdempotentMethodTest {
         List<Method> methods = Arrays.stream(type.getDeclaredMethods())
                 .filter(method -> method.getName().equals(name))
                 .toList();
-        return IdempotentMethod.of(methods.get(0));
+        return IdempotentMethod.of(ConsumerSignature.of(type, methods.get(0)));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.junit.jupiter.api.Test;
 
 /** The edges of the inbox's checks at deployment. */
@@ -24,10 +25,12 @@ class InboxConfigurationTest {
                 .withDefaultValue(CHANNEL + "connector", connector)
                 .withDefaultValues(values)
                 .build();
-        IdempotentMethod method = IdempotentMethod.of(Arrays.stream(IncomingChannelTest.Consumers.class.getMethods())
-                .filter(each -> each.getName().equals(name))
-                .findFirst()
-                .orElseThrow());
+        IdempotentMethod method = IdempotentMethod.of(ConsumerSignature.of(
+                IncomingChannelTest.Consumers.class,
+                Arrays.stream(IncomingChannelTest.Consumers.class.getMethods())
+                        .filter(each -> each.getName().equals(name))
+                        .findFirst()
+                        .orElseThrow()));
         return new IncomingChannel("in", config).check(method, false);
     }
 

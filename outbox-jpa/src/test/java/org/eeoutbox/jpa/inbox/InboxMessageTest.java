@@ -20,6 +20,7 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.EventId;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.junit.jupiter.api.Test;
 
@@ -61,10 +62,12 @@ class InboxMessageTest {
     }
 
     private IdempotentMethod.Delivery deliver(String name, Object... arguments) {
-        IdempotentMethod method = IdempotentMethod.of(Arrays.stream(Consumers.class.getMethods())
-                .filter(each -> each.getName().equals(name))
-                .findFirst()
-                .orElseThrow());
+        IdempotentMethod method = IdempotentMethod.of(ConsumerSignature.of(
+                Consumers.class,
+                Arrays.stream(Consumers.class.getMethods())
+                        .filter(each -> each.getName().equals(name))
+                        .findFirst()
+                        .orElseThrow()));
         return method.delivery(arguments, getClass().getClassLoader(), cause -> steps.add(cause.getMessage()));
     }
 

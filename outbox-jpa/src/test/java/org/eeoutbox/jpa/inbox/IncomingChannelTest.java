@@ -21,6 +21,7 @@ import org.eeoutbox.EventId;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -123,6 +124,7 @@ class IncomingChannelTest {
                 .filter(each -> each.getName().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new IncomingChannel("in", config.build()).check(IdempotentMethod.of(method), customized);
+        return new IncomingChannel("in", config.build())
+                .check(IdempotentMethod.of(ConsumerSignature.of(method.getDeclaringClass(), method)), customized);
     }
 }

@@ -32,6 +32,11 @@ public final class LibertyServer implements Server {
     public LibertyServer() {}
 
     @Override
+    public boolean interceptsBridgeMethodsOfEjbs() {
+        return false;
+    }
+
+    @Override
     public String dataSource() {
         return "jdbc/outbox-test";
     }

@@ -25,6 +25,11 @@ public final class WildFlyServer implements Server {
     public WildFlyServer() {}
 
     @Override
+    public boolean interceptsDefaultMethodsOfEjbs() {
+        return true;
+    }
+
+    @Override
     public String dataSource() {
         return "java:jboss/datasources/outbox-test";
     }

@@ -38,6 +38,7 @@ import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.Upcaster;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
+import org.eeoutbox.testing.internal.PackagePrivateConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +97,20 @@ class ConsumerMistakesIT {
         @Incoming("ordres")
         @Idempotent("misspelt")
         public void on(Shop.OrderPlaced event) {}
+    }
+
+    @ApplicationScoped
+    public static class OutOfReach extends PackagePrivateConsumer {}
+
+    public interface Listener {
+        @Incoming("orders")
+        void on(String event);
+    }
+
+    @ApplicationScoped
+    public static class OnlyImplementing implements Listener {
+        @Override
+        public void on(String event) {}
     }
 
     private Dispatcher start(Class<?> bean, Map<String, String> config) throws Exception {
@@ -183,6 +198,23 @@ class ConsumerMistakesIT {
     void aLocalConsumerOfAnotherChannelsClassFailsTheDeployment() {
         assertThatThrownBy(() -> start(WrongChannel.class, Map.of()))
                 .hasStackTraceContaining("Write @Incoming(\"invoices\")");
+    }
+
+    @Test
+    void anIdempotentMethodThatNoSubclassCanOverrideFailsTheDeployment() {
+        assertThatThrownBy(() -> start(OutOfReach.class, Map.of()))
+                .hasStackTraceContaining("Make it protected or public");
+    }
+
+    @Test
+    void incomingOnAnInterfaceIsReported() throws Exception {
+        start(OnlyImplementing.class, Map.of());
+
+        assertThat(log)
+                .filteredOn(line -> line.contains("OUTBOX-361"))
+                .singleElement()
+                .asString()
+                .contains("WARNING", "OnlyImplementing.on", "Listener");
     }
 
     @Test

@@ -72,6 +72,9 @@ class DeploymentErrorsIT {
                 outbox("sound")
                         .config("mp.messaging.incoming.in.connector", "smallrye-kafka")
                         .classes(BodyOnlyConsumer.class));
+        add(
+                "default",
+                outbox("sound").config("outbox.channels", "notes").classes(DefaultingEjb.class, DefaultConsumer.class));
         add("noslot", outbox("sound").config("outbox.relay", "external"));
         add("relay", outbox("sound").config("outbox.relay", "on"));
         add(
@@ -127,6 +130,7 @@ class DeploymentErrorsIT {
             consumers  | FaultyConsumers.hidden is private, so the inbox would be bypassed
             consumers  | are both @Idempotent("one"): only one of them would process each event
             noid       | BodyOnlyConsumer.on gets no event id from smallrye-kafka on channel 'in'
+            default    | DefaultingEjb.on of channel 'notes' is not intercepted by the container
             sensitive  | Secret.iban is marked @Sensitive, but no encryption is configured. Set 'outbox.payload.keys'
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
