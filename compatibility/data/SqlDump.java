@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/** What a database holds beyond the DDL scripts, as statements that JDBC can run, one per line. */
+/** What a database holds beyond the DDL scripts, as statements that JDBC can run. Only a stack trace spans lines. */
 final class SqlDump {
 
     private static final List<String> TABLES = List.of(
@@ -38,11 +38,20 @@ final class SqlDump {
             for (String table : TABLES) {
                 dump.rows("outbox_" + table);
             }
+            if (dump.hasVersion(6)) {
+                dump.rows("outbox_consumer");
+            }
             // MySQL has no sequence: AUTO_INCREMENT continues above the rows that were inserted.
             if (!database.equals("mysql")) {
                 dump.position();
             }
             return dump.lines;
+        }
+    }
+
+    private boolean hasVersion(int version) throws SQLException {
+        try (ResultSet row = statement.executeQuery("SELECT 1 FROM outbox_schema WHERE version = " + version)) {
+            return row.next();
         }
     }
 

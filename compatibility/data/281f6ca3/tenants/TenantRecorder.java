@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.capture.TenantShop.Overdue;
 import org.eeoutbox.jpa.capture.TenantShop.Placed;
 import org.eeoutbox.jpa.capture.TenantShop.Shipped;
@@ -127,7 +126,7 @@ public final class TenantRecorder {
 
     /** A record of another application's outbox, with an id that tests can derive. */
     private void receive(String tenant, long sequence, String note) {
-        OutboxMessage message = TenantNames.qualify(
+        OutboxMessage message = TenantIds.qualify(
                 tenant, OutboxMessage.about("order", ID).channel("payments").type("paid").build());
         OutboxEvent event = new OutboxEvent(
                 UUID.nameUUIDFromBytes((tenant + " " + sequence).getBytes(UTF_8)),

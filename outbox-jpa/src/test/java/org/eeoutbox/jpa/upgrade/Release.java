@@ -5,7 +5,8 @@ enum Release {
     FIRST("b4be424", 2),
     SECOND("b8c7fb19", 3),
     THIRD("b98b54c4", 4),
-    FOURTH("281f6ca3", 5);
+    FOURTH("281f6ca3", 5),
+    FIFTH("b5f81a92", 6);
 
     final String commit;
     final int schemaVersion;

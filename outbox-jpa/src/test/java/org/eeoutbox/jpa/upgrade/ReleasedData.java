@@ -67,6 +67,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What an application wrote whose consumers were asked to reprocess events. */
+    static ReleasedData ofRequests(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-requests.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Today's store and operations carry on with the tenants and requested waits that releases since the fourth have stored. Every
  * aggregate has the id 42. ReleasedTenantsTest in outbox-testing delivers the events to consumers.
  */
-abstract class TenantUpgradeContract extends UpgradedTables {
+abstract class TenantUpgradeContract extends RequestUpgradeContract {
 
     private static final String ACME = "acme";
     private static final String ODD = "a/b% é漢";
@@ -99,6 +99,10 @@ abstract class TenantUpgradeContract extends UpgradedTables {
                 });
         assertThat(publish(Set.of("payments@billing")))
                 .map(copy -> tenantOf(copy) + ": " + copy.message().headers().getOrDefault("outbox.failure", "none"))
+                // Since the fifth release, a stack trace follows.
+                .map(failure -> upgrade.release() == Release.FOURTH
+                        ? failure
+                        : failure.lines().findFirst().orElseThrow())
                 .containsExactlyInAnyOrder(
                         "acme: 43200000 Rate limit " + TEXT, ODD + ": permanent Invalid " + TEXT, "initech: none");
     }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -26,15 +25,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades release 4's tables and roles. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 and 5. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 class UpgradePagesIT {
 
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../docs/upgrading");
-    private static final String NEWEST = "release-5.md";
-    private static final Path PREVIOUS_JAR = Path.of("../../compatibility/jars/281f6ca3/outbox-jpa.jar");
+    private static final String NEWEST = "release-6.md";
+    private static final Path JARS = Path.of("../../compatibility/jars");
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
 
     private static ShopDatabase database;
@@ -55,11 +54,15 @@ class UpgradePagesIT {
     }
 
     @BeforeEach
-    void installThePreviousRelease() throws IOException, SQLException {
+    void installRelease4() throws IOException, SQLException {
+        install("281f6ca3", "v1", "v2", "v3", "v4", "v5", "roles");
+    }
+
+    private static void install(String commit, String... scripts) throws IOException, SQLException {
         database.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION dba;"
                 + " GRANT USAGE ON SCHEMA public TO PUBLIC; REVOKE outbox_relay, outbox_operator FROM dba");
-        try (FileSystem jar = FileSystems.newFileSystem(PREVIOUS_JAR)) {
-            for (String script : List.of("v1", "v2", "v3", "v4", "v5", "roles")) {
+        try (FileSystem jar = FileSystems.newFileSystem(JARS.resolve(commit).resolve("outbox-jpa.jar"))) {
+            for (String script : scripts) {
                 database.sql(DBA, Files.readString(jar.getPath("META-INF/outbox/ddl/postgresql", script + ".sql")));
             }
         }
@@ -73,7 +76,23 @@ class UpgradePagesIT {
             assertThat(pages.map(page -> page.getFileName().toString()).sorted())
                     .endsWith(NEWEST);
         }
+        install("b5f81a92", "v1", "v2", "v3", "v4", "v5", "v6", "roles");
         open(NEWEST);
+        UUID pending = shop.fire("1", "{}");
+
+        run(DBA);
+        shop.drain();
+        run(OPERATOR);
+
+        assertThat(shop.published()).containsExactly(pending);
+        assertThat(database.sql(OPERATOR, blocks.remove()))
+                .isEqualTo(database.sql("SELECT channel, published_at FROM outbox_published"));
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    }
+
+    @Test
+    void everyBlockOfThePageOfRelease5Runs() throws IOException, SQLException {
+        open("release-5.md");
 
         upgrade();
         prepareTheRollback();
@@ -117,6 +136,8 @@ class UpgradePagesIT {
         database.sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', '" + processed
                 + "'), ('shipping', '" + lost + "')");
 
+        assertThat(database.sql(OPERATOR, blocks.remove()))
+                .isEqualTo(database.sql("SELECT published_at FROM outbox_published WHERE id = '" + processed + "'"));
         assertThat(database.sql(OPERATOR, blocks.remove()))
                 .singleElement()
                 .asString()

@@ -18,6 +18,7 @@ class ContractsGuideTest {
     static final Guide PAGE = new Guide("contracts.md");
 
     private static final Path RECORDED = Guide.CHECKOUT.resolve("examples/quickstart/outbox-contract.json");
+    private static final Path RELEASED = Guide.CHECKOUT.resolve("compatibility/data/b5f81a92/quickstart-contract.json");
 
     @TempDir
     Path folder;
@@ -36,7 +37,7 @@ class ContractsGuideTest {
     }
 
     private Project withRenamedTotal() throws IOException {
-        Files.copy(RECORDED, contract());
+        Files.copy(RELEASED, contract());
         return shop().edit("OrderPlaced", "total", "amount").edit("Invoice", "order.total()", "order.amount()");
     }
 

@@ -25,7 +25,7 @@ class ReleasedWarIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3"})
+    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
@@ -47,7 +47,7 @@ class ReleasedWarIT {
         }
     }
 
-    /** The third and the fourth release have the same classes and configuration. */
+    /** The later releases have the same classes and configuration. */
     @Test
     void theQuickstartDeliversToItsTypedConsumer() throws Exception {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b8c7fb19/shop.war"), directory)
@@ -64,9 +64,10 @@ class ReleasedWarIT {
         }
     }
 
-    @Test
-    void eachTenantGetsItsOwnInvoiceOnWildFly() throws Exception {
-        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/281f6ca3/tenants.war"), directory)
+    @ParameterizedTest
+    @ValueSource(strings = {"281f6ca3", "b5f81a92"})
+    void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/tenants.war"), directory)
                 .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
         Server.WILDFLY.run(war.path(), directory, (server, log) -> {
             URI orders = server.resolve("tenants/api/orders");
@@ -91,8 +92,10 @@ class ReleasedWarIT {
     }
 
     private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
+        // The fifth release has not changed billing.
+        String recorded = release.equals("b5f81a92") && name.equals("billing") ? "281f6ca3" : release;
         War war = War.copy(
-                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/" + name + ".war"), directory);
+                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + recorded + "/" + name + ".war"), directory);
         switch (release) {
             // Its poms know no starter, and so get nothing that only the starter adds.
             case "b4be424" ->

@@ -18,4 +18,11 @@ class RollingUpgradeIT {
             super("281f6ca3", 5);
         }
     }
+
+    @Nested
+    class FromTheFifthRelease extends RollingUpgrade {
+        FromTheFifthRelease() {
+            super("b5f81a92", 6);
+        }
+    }
 }

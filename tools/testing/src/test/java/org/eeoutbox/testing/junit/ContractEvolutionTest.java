@@ -89,6 +89,16 @@ class ContractEvolutionTest {
                 assertThat(log.lines("OUTBOX-35")).isEmpty();
             }
         }
+
+        @Test
+        void passesWithTheFileThatRelease5Wrote(TestOutbox outbox) {
+            Path released = Path.of("../../compatibility/data/b5f81a92/bills-contract.json");
+            outbox.assertContract(released, BILL, CART);
+
+            Object withoutCustomer = new Released.Bill("1", null, 4200, Released.State.NEW);
+            assertThatThrownBy(() -> outbox.assertContract(released, withoutCustomer, CART))
+                    .hasMessageContaining("'customer' is gone");
+        }
     }
 
     @Nested

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * Today's relay and delivery engine take over the copies that b98b54c4 and 281f6ca3 parked; see compatibility/data. An
+ * Today's relay and delivery engine take over the copies that releases 3 to 5 parked; see compatibility/data. An
  * aggregate's id names the state that it was in, and its first payment has been billed.
  */
 @OutboxTest(
@@ -144,6 +144,15 @@ public class ReleasedParkingTest {
             deliverAll();
             assertThat(Effects.strings("SELECT id FROM outbox_audit WHERE origin_sequence IS NOT NULL"))
                     .hasSize(6);
+        }
+    }
+
+    @Nested
+    @OutboxTest(config = {"released.commit=b5f81a92", "released.schema=6"})
+    class OfTheFifthRelease {
+        @Test
+        void everyCopyTakesEffectOnceAndInOrder() {
+            deliverAll();
         }
     }
 

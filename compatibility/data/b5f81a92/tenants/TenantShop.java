@@ -1,0 +1,1 @@
+../../281f6ca3/tenants/TenantShop.java
