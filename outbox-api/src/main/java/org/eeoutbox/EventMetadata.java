@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import org.eeoutbox.internal.consumer.AttemptMetadata;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.Timestamps;
 import org.eeoutbox.internal.tenant.TenantNames;
@@ -231,7 +232,8 @@ public interface EventMetadata {
 
     /**
      * Tells whether the event is quarantined, skipped or nacked if this call fails. A consumer can then record the failure, in a
-     * transaction of its own, before it throws.
+     * transaction of its own, before it throws. Once this has returned {@code true}, a lost connection or a deadlock no longer
+     * earns the call a free repeat. An outage of the outbox's own database still uses no attempt.
      *
      * @return {@code false} if the event would be retried or parked; a {@link PermanentFailureException} can end the attempts
      *     earlier
@@ -249,7 +251,7 @@ public interface EventMetadata {
      * @throws IllegalArgumentException if the attempt is less than 1
      */
     default EventMetadata withAttempt(int attempt, boolean last) {
-        return new AttemptMetadata(this, attempt, last);
+        return new AttemptMetadata(this, attempt, last, () -> {});
     }
 
     private String required(String name) {

@@ -162,8 +162,7 @@ record ConsumerBean(
 
     private Object[] arguments(@Nullable Object argument, EventMetadata event, Attempt attempt) {
         return Arrays.stream(consumer.method().getParameterTypes())
-                .map(type ->
-                        type == EventMetadata.class ? event.withAttempt(attempt.number(), attempt.last()) : argument)
+                .map(type -> type == EventMetadata.class ? attempt.describe(event) : argument)
                 .toArray();
     }
 

@@ -96,7 +96,13 @@ public final class Caller {
                 first = first == null ? failure : first;
             }
         }
-        return first == null ? Verdict.DONE : judge.afterCall(consumer, first, route);
+        if (first == null) {
+            return Verdict.DONE;
+        }
+        // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
+        return attempt.knownAsLast().get()
+                ? judge.afterFinalCall(first, route)
+                : judge.afterCall(consumer, first, route);
     }
 
     /** The verdict on a call that has timed out and has not returned. */

@@ -70,24 +70,33 @@ final class Judge {
 
     /** Completes the verdict on a call. A consumer may have hidden the cause of its failure, so its store is probed. May block. */
     Verdict afterCall(String consumer, Failure failure, Route route) {
-        Throwable cause = failure.cause();
-        boolean outage = failure.kind() == Kind.OUTAGE;
-        if (!outage && stopping.getAsBoolean()) {
-            return outage(failure, "the application was stopping");
-        }
-        if (!outage && !route.store().isUsable()) {
-            return outage(failure, "the database was unavailable or read-only");
-        }
-        Optional<Failure> ofTenant =
-                routes.hasTenants() && route.admitted() ? ofTenant(failure, route) : Optional.empty();
-        if (ofTenant.isPresent()) {
-            return ofTenant.get();
+        Optional<Failure> excused = excuse(failure, route);
+        if (excused.isPresent() || !repeats) {
+            return excused.orElse(failure);
         }
         // A batch locks the rows of many events in any order. Without the inbox, the call may have committed something.
-        if (repeats && besideBatches && dispatcher.isIdempotent(channel, consumer) && isConflict(cause)) {
+        if (besideBatches && dispatcher.isIdempotent(channel, consumer) && isConflict(failure.cause())) {
             return new Verdict.Conflict(failure);
         }
-        return repeats && !outage && hasLostConnection(cause) ? new Verdict.LostConnection(failure) : failure;
+        boolean lost = failure.kind() != Kind.OUTAGE && hasLostConnection(failure.cause());
+        return lost ? new Verdict.LostConnection(failure) : failure;
+    }
+
+    /** The same for a call that must not be repeated at once. */
+    Failure afterFinalCall(Failure failure, Route route) {
+        return excuse(failure, route).orElse(failure);
+    }
+
+    /** Finds an outage of the application, the store or the tenant that explains the failure. */
+    private Optional<Failure> excuse(Failure failure, Route route) {
+        boolean outage = failure.kind() == Kind.OUTAGE;
+        if (!outage && stopping.getAsBoolean()) {
+            return Optional.of(outage(failure, "the application was stopping"));
+        }
+        if (!outage && !route.store().isUsable()) {
+            return Optional.of(outage(failure, "the database was unavailable or read-only"));
+        }
+        return routes.hasTenants() && route.admitted() ? ofTenant(failure, route) : Optional.empty();
     }
 
     /**

@@ -8,6 +8,7 @@ import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
@@ -32,10 +33,17 @@ import org.eeoutbox.testing.junit.Ledger.Paid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a consumer's exceptions lead to, and what it is told about its attempts, with the real relay and delivery engine. */
 @OutboxTest(
-        beans = {VerdictsTest.Consumers.class, VerdictsTest.Sold.class},
+        beans = {
+            VerdictsTest.Consumers.class,
+            VerdictsTest.Sold.class,
+            VerdictsTest.Charged.class,
+            VerdictsTest.Refunds.class
+        },
         config = {
             "outbox.attempts.max=3",
             "outbox.attempts.min-delay=10ms",
@@ -45,6 +53,9 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.parking.connector=smallrye-kafka",
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
             "mp.messaging.incoming.pair.connector=smallrye-kafka",
+            "mp.messaging.incoming.unaware.connector=smallrye-kafka",
+            "outbox.consumer.unaware.on-failure=skip",
+            "outbox.consumer.unaware.attempts.max=1",
             "outbox.consumer.skipping.on-failure=skip",
             "outbox.consumer.parking.on-failure=park",
             "outbox.consumer.batched.on-failure=skip",
@@ -67,14 +78,53 @@ class VerdictsTest {
     @Outboxed(aggregate = "order", type = "sold", channel = "local")
     public record Sold(@AggregateId String id) {}
 
+    @Outboxed(aggregate = "order", type = "charged", channel = "charges")
+    public record Charged(@AggregateId String id) {}
+
+    @ApplicationScoped
+    public static class Refunds {
+        @Transactional(Transactional.TxType.REQUIRES_NEW)
+        public void refund() {
+            Effects.add("refunded");
+        }
+    }
+
     @ApplicationScoped
     public static class Consumers {
+        @Inject
+        Refunds refunds;
+
         private static void call(EventMetadata event) throws Exception {
             SEEN.add(event.attempt() + (event.isLastAttempt() ? "!" : ""));
+            failIfDue();
+        }
+
+        private static void failIfDue() throws Exception {
             Exception failure = FAILURES.poll();
             if (failure != null) {
                 throw failure;
             }
+        }
+
+        @Incoming("charges")
+        @Idempotent("charges")
+        public void charge(Charged order, EventMetadata event) throws Exception {
+            try {
+                failIfDue();
+            } catch (Exception e) {
+                if (event.isLastAttempt()) {
+                    refunds.refund();
+                }
+                throw e;
+            }
+            Effects.add("paid");
+        }
+
+        @Incoming("unaware")
+        @Idempotent("unaware")
+        public void unaware(Paid paid, EventMetadata event) throws Exception {
+            failIfDue();
+            Effects.add("paid");
         }
 
         @Incoming("local")
@@ -125,6 +175,9 @@ class VerdictsTest {
 
     @Inject
     Event<Sold> sold;
+
+    @Inject
+    Event<Charged> charged;
 
     @Inject
     @Any
@@ -182,6 +235,16 @@ class VerdictsTest {
     }
 
     @Test
+    void anOutageDuringTheLastAttemptUsesNone() {
+        failTimes(2);
+        FAILURES.add(new OutboxStoreException("It is down."));
+
+        deliver("skipping", Records.paid("a", 1));
+
+        assertThat(SEEN).containsExactly("1", "2", "3!", "3!");
+    }
+
+    @Test
     void aMessagesLastAttemptPrecedesItsSkipAndAnOutageUsesNone() {
         failTimes(1);
         FAILURES.add(new OutboxStoreException("It is down."));
@@ -232,13 +295,42 @@ class VerdictsTest {
     void onlyAConflictAndALostConnectionAreRepeatedWithoutAnAttempt() {
         FAILURES.add(new SQLException("Record has changed since last read", "HY000", 1020));
         FAILURES.add(new SQLTransientConnectionException("A trigger's error", "45000", 1644));
-        FAILURES.add(new SQLException("Lock wait timeout exceeded", "40001", 1205));
         FAILURES.add(new SQLException("Connection reset", "08006"));
+        FAILURES.add(new SQLException("Lock wait timeout exceeded", "40001", 1205));
         failTimes(1);
 
         deliver("skipping", Records.paid("a", 1));
 
-        assertThat(SEEN).containsExactly("1", "1", "2", "3!", "3!");
+        assertThat(SEEN).containsExactly("1", "1", "2", "2", "3!");
+    }
+
+    /** Another call would succeed, so the order would be both refunded and paid. 40001 is a deadlock. */
+    @ParameterizedTest
+    @ValueSource(strings = {"08001", "40001"})
+    void noCallFollowsOneThatHasActedOnBeingTheLast(String state) {
+        Effects.create();
+        failTimes(2);
+        FAILURES.add(new SQLException("The bank's database has failed.", state));
+
+        outbox.inTransaction(() -> charged.fire(new Charged("a")));
+        nodes.start();
+
+        eventually()
+                .until(() -> !Effects.strings("SELECT id FROM outbox_quarantine UNION SELECT id FROM outbox_published")
+                        .isEmpty());
+        assertThat(Effects.all()).containsExactly("refunded");
+        assertThat(awaitQuarantine()).containsExactly("3 SQLException");
+    }
+
+    /** The lost connection may be a stale one of the outbox's own pool, and the event would be skipped for it. */
+    @Test
+    void aConsumerThatDoesNotAskIsCalledAgainAlsoInItsLastAttempt() {
+        Effects.create();
+        FAILURES.add(new SQLException("Connection reset", "08006"));
+
+        deliver("unaware", Records.paid("a", 1));
+
+        assertThat(Effects.all()).containsExactly("paid");
     }
 
     @Test

@@ -1,18 +1,31 @@
-package org.eeoutbox;
+package org.eeoutbox.internal.consumer;
 
 import java.util.Map;
 import java.util.Optional;
-import org.eeoutbox.internal.consumer.BrokerRecord;
+import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
-/** An event's metadata as one call sees it. */
+/**
+ * An event's metadata as one call sees it.
+ *
+ * @param onLast runs whenever {@link #isLastAttempt} returns {@code true}
+ */
 @NullMarked
-record AttemptMetadata(EventMetadata event, int attempt, boolean isLastAttempt) implements BrokerRecord {
+public record AttemptMetadata(EventMetadata event, int attempt, boolean last, Runnable onLast) implements BrokerRecord {
 
-    AttemptMetadata {
+    /** Rejects an attempt below 1. */
+    public AttemptMetadata {
         if (attempt < 1) {
             throw new IllegalArgumentException("Attempts are counted from 1, but this one is " + attempt + ".");
         }
+    }
+
+    @Override
+    public boolean isLastAttempt() {
+        if (last) {
+            onLast.run();
+        }
+        return last;
     }
 
     @Override
