@@ -34,6 +34,16 @@ public interface Backlog {
     }
 
     /**
+     * Lists the channels that are registered in the tables, by this deployment or any other.
+     *
+     * @return their names; by default none
+     * @throws org.eeoutbox.OutboxStoreException if the database fails
+     */
+    default Set<String> channels() {
+        return Set.of();
+    }
+
+    /**
      * What stands in the tables of one channel, of all nodes together.
      *
      * @param pending events that may leave now, including waiting ones that are due; where they are many, an estimate

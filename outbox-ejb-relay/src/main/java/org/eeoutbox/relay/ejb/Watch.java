@@ -23,6 +23,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -81,6 +82,7 @@ class Watch implements RelayStatus {
     private volatile List<RelayListener> shared = List.of();
 
     private volatile Vitals vitals;
+    private volatile BacklogView backlog;
     private volatile RelayMetrics metrics;
     private volatile Meter meter;
     private volatile RecentActivity activity;
@@ -147,7 +149,12 @@ class Watch implements RelayStatus {
     /** The listeners of a store's relay. The default store comes first, and only it decides whether the node is live or ready. */
     List<RelayListener> over(
             StoreRelay.Figures store, ChannelExtension extension, RelaySettings settings, ThreadFactory threads) {
-        if (!store.store().equals(Tenants.DEFAULT_STORE)) {
+        boolean first = store.store().equals(Tenants.DEFAULT_STORE);
+        if (first) {
+            backlog = store.backlog();
+        }
+        store.backlog().includeIfRegistered(withoutParking(extension.channels()), backlog);
+        if (!first) {
             return Stream.concat(Stream.of(new LoggingListener(System::nanoTime, store.store())), shared.stream())
                     .toList();
         }
@@ -175,6 +182,17 @@ class Watch implements RelayStatus {
                 .toList();
         return Stream.concat(Stream.of(new LoggingListener(System::nanoTime), now.listener(), pace), common.stream())
                 .toList();
+    }
+
+    /** The channels of the consumers that do not park. They may still have the copies from a time when they did. */
+    private Set<String> withoutParking(Set<String> relayed) {
+        Set<String> names = new TreeSet<>();
+        if (delivery != null) {
+            delivery.consumers()
+                    .forEach((channel, all) -> all.forEach(name -> names.add(Parking.channel(channel, name))));
+        }
+        names.removeAll(relayed);
+        return names;
     }
 
     /** Watches the incoming channels too. To be called before the relay starts. */

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -38,6 +40,9 @@ public final class BacklogView {
     private volatile boolean asked;
     private volatile long askedAt;
     private volatile boolean exported;
+    private volatile Consumer<String> gauges = channel -> {};
+    private volatile Set<String> candidates = Set.of();
+    private volatile Consumer<String> onRegistered = channel -> {};
     private boolean looked;
     private long lookedAt;
     private long pause;
@@ -56,7 +61,7 @@ public final class BacklogView {
      */
     public BacklogView(Backlog backlog, Set<String> channels, LongSupplier nanoClock) {
         this.backlog = backlog;
-        this.channels = channels;
+        this.channels = new CopyOnWriteArraySet<>(channels);
         this.clock = nanoClock;
     }
 
@@ -120,7 +125,8 @@ public final class BacklogView {
         lookedAt = now;
         pause = PERIOD_NANOS;
         try {
-            Map<String, Standing> found = backlog.read(channels);
+            includeCandidates();
+            Map<String, Standing> found = backlog.read(Set.copyOf(channels));
             long seenAt = clock.getAsLong();
             sight = new Sight(found, sight.now(), seenAt, Duration.ofNanos(seenAt - sight.at()));
             pause = Math.max(PERIOD_NANOS, Math.min(LOOKING * (seenAt - now), LONGEST_PAUSE_NANOS));
@@ -129,6 +135,29 @@ public final class BacklogView {
             // Not logged: the relay itself cannot use the store then, and says so.
             sight = Sight.NONE;
             return false;
+        }
+    }
+
+    /**
+     * Makes the first reading add those of these channels that the tables have registered. Call it before that reading.
+     *
+     * @param exporter the view with the gauges, which adds them too; this one for the default store
+     */
+    public void includeIfRegistered(Set<String> names, BacklogView exporter) {
+        onRegistered = exporter::include;
+        candidates = names;
+    }
+
+    private void includeCandidates() {
+        if (!candidates.isEmpty()) {
+            backlog.channels().stream().filter(candidates::contains).forEach(onRegistered.andThen(this::include));
+            candidates = Set.of();
+        }
+    }
+
+    private void include(String channel) {
+        if (channels.add(channel)) {
+            gauges.accept(channel);
         }
     }
 
@@ -142,7 +171,7 @@ public final class BacklogView {
     public void show(Meter meter, Function<String, Stream<Standing>> listed) {
         exported = true;
         look();
-        for (String channel : channels) {
+        gauges = channel -> {
             Supplier<Optional<Standing>> all =
                     () -> of(channel).map(own -> listed.apply(channel).reduce(own, BacklogView::sum));
             meter.gauge(Metric.BACKLOG, value(all, Standing::pending), channel);
@@ -151,7 +180,8 @@ public final class BacklogView {
             meter.gauge(Metric.BLOCKED, value(all, Standing::blocked), channel);
             meter.gauge(Metric.QUARANTINE, value(all, Standing::quarantined), channel);
             meter.gauge(Metric.PAUSED, value(all, standing -> standing.paused() ? 1 : 0), channel);
-        }
+        };
+        channels.forEach(gauges);
     }
 
     /** Adds the counts and takes the greater ages. The sum is paused if either is. */

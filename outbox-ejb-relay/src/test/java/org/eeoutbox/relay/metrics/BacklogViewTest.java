@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +94,41 @@ class BacklogViewTest {
         assertThat(Stream.of("backlog", "oldest.age", "waiting", "blocked.aggregates", "quarantine", "channel.paused")
                         .map(name -> registry.get("outbox." + name).gauge().value()))
                 .containsExactly(18.0, 7200.0, 22.0, 33.0, 44.0, 1.0);
+    }
+
+    @Test
+    void aParkingChannelThatOnlyAListedStoreHasRegisteredGetsGauges() {
+        Set<String> candidates = Set.of("orders@billing", "orders@shipping");
+        BacklogView own = new BacklogView(tables(0, "orders"), Set.of("orders"), now::get);
+        BacklogView listed = new BacklogView(tables(7, "orders@billing", "other@app"), Set.of("orders"), now::get);
+        own.includeIfRegistered(candidates, own);
+        listed.includeIfRegistered(candidates, own);
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        own.show(new MicrometerMeter(registry), channel -> listed.of(channel).stream());
+
+        listed.of("orders");
+        listed.look();
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
+        own.look();
+
+        assertThat(registry.get("outbox.quarantine").gauges())
+                .map(gauge -> gauge.getId().getTag("channel") + " " + gauge.value())
+                .containsExactlyInAnyOrder("orders 7.0", "orders@billing 7.0");
+    }
+
+    private static Backlog tables(int quarantined, String... registered) {
+        Standing standing = new Standing(0, Optional.empty(), 0, 0, quarantined, false);
+        return new Backlog() {
+            @Override
+            public Map<String, Standing> read(Set<String> channels) {
+                return channels.stream().collect(Collectors.toMap(channel -> channel, channel -> standing));
+            }
+
+            @Override
+            public Set<String> channels() {
+                return Set.of(registered);
+            }
+        };
     }
 
     @Test

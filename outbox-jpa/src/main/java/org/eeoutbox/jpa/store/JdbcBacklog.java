@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.ClaimReader.Index;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -197,10 +198,27 @@ public final class JdbcBacklog implements Backlog {
 
     /** The registered channels apart from these. */
     Set<String> others(Set<String> served) {
-        Set<String> others = new TreeSet<>();
-        query(row -> others.add(row.getString(1)), "SELECT channel FROM outbox_channel");
+        Set<String> others = new TreeSet<>(channels());
         others.removeAll(served);
         return others;
+    }
+
+    @Override
+    public Set<String> channels() {
+        Set<String> registered = new TreeSet<>();
+        query(row -> registered.add(row.getString(1)), "SELECT channel FROM outbox_channel");
+        return registered;
+    }
+
+    /** Requests to reprocess share the channel of a consumer's copies, and do not count. */
+    boolean hasQuarantinedCopies(String channel) {
+        List<Integer> found = new ArrayList<>();
+        query(
+                row -> found.add(row.getInt(1)),
+                "SELECT 1 FROM outbox_quarantine WHERE channel = ? AND format <> " + ReprocessRequest.FORMAT
+                        + schema.dialect().limit(1),
+                channel);
+        return !found.isEmpty();
     }
 
     /** What is known of one channel so far. */

@@ -135,10 +135,8 @@ public final class JdbcOutboxStore implements OutboxStore {
         });
         opened.registered(channels);
         inspect(backlog -> {
-            Set<String> served = new TreeSet<>(opened.all());
-            served.addAll(consumers.channels());
-            stranded.watch(backlog.others(served));
-            stranded.check(backlog);
+            stranded.watch(backlog.others(opened.all()));
+            stranded.check(backlog, consumers.channels());
             warnOfDeserted(backlog.deserted(channels));
         });
     }
@@ -199,7 +197,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     public Set<ShardId> pending(Set<String> channels) {
         reopenIfRecreated();
         if (stranded.isCheckDue()) {
-            inspect(stranded::check);
+            inspect(backlog -> stranded.check(backlog, consumers.channels()));
         }
         Set<ShardId> pending = poll(channels);
         consumers.renewIfDue(connections.pool(), schema);

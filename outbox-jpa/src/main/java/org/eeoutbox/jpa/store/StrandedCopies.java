@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.Backlog;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Watches the parking channels that this deployment has no consumer for, and names each once if nobody retries its events.
+ * Watches the parking channels that this deployment does not park in, and names each once if nobody retries its events.
  * Another application or version on the same tables may have the consumer, and then its events do not become overdue.
  * Thread-safe.
  */
@@ -31,7 +32,7 @@ final class StrandedCopies {
         this.checkedAt = nanoClock.getAsLong();
     }
 
-    /** Takes the registered channels that this deployment does not serve. */
+    /** Takes the registered channels that this deployment has not opened. */
     void watch(Set<String> others) {
         watched.retainAll(others);
         others.stream().filter(name -> ParkingChannel.parse(name).isPresent()).forEach(watched::add);
@@ -40,6 +41,23 @@ final class StrandedCopies {
     /** Once a minute, and only while there is such a channel: a copy that waits for its retry becomes overdue later. */
     boolean isCheckDue() {
         return !watched.isEmpty() && clock.getAsLong() - checkedAt >= OVERDUE.toNanos();
+    }
+
+    /** Checks the watched channels. The relay delivers the {@code served} ones, so only their quarantine can be stranded. */
+    void check(JdbcBacklog backlog, Set<String> served) {
+        for (String name : served) {
+            if (watched.contains(name) && backlog.hasQuarantinedCopies(name) && watched.remove(name)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "OUTBOX-354 The channel '" + name + "' has parked events that are quarantined, and this"
+                                + " deployment no longer has 'outbox.consumer."
+                                + ParkingChannel.parse(name).orElseThrow().channel()
+                                + ".on-failure=park'. Later events of their aggregates overtake them. Republish or"
+                                + " discard them.");
+            }
+        }
+        check(channels -> backlog.read(
+                channels.stream().filter(name -> !served.contains(name)).collect(Collectors.toSet())));
     }
 
     void check(Backlog backlog) {

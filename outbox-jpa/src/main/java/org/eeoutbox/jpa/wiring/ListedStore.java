@@ -104,6 +104,11 @@ final class ListedStore extends JdbcStore {
             public Optional<Duration> untilDue(Set<String> channels) {
                 return tables.untilDue(channels);
             }
+
+            @Override
+            public Set<String> channels() {
+                return tables.channels();
+            }
         };
     }
 }

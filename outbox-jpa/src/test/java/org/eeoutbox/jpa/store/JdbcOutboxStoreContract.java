@@ -27,6 +27,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.OutboxStore;
@@ -437,6 +438,32 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
             store(8).open(Set.of("orders", "orders@invoicing"));
             assertThat(log.lines("OUTBOX-354")).hasSize(2);
             assertThat(log.lines("OUTBOX-104")).isEmpty();
+        }
+    }
+
+    /** The relay still delivers that channel, for requests to reprocess, but nothing moves a quarantined copy. */
+    @Test
+    void quarantinedCopiesAreNamedAfterParkingIsTurnedOffButRequestsAreNot() throws SQLException {
+        store.open(Set.of("orders@billing"));
+        insert("orders@billing", 3, "a", null, "x");
+        try (OutboxStore.Claim claim = store.claim(
+                        new ShardId("orders@billing", 3), new OutboxStore.Limits(1, 1_000, Duration.ofMinutes(1)))
+                .orElseThrow()) {
+            var failed = new OutboxStore.Failed(claim.events().get(0), true, "Rejected", "no", Optional.empty(), true);
+            claim.settle(new OutboxStore.Outcome(List.of(), List.of(failed)));
+        }
+        OutboxStore withoutParking = store(8);
+        withoutParking.offer(List.of(new OutboxStore.ServedConsumer("orders", "billing", true)));
+        try (StoreLog log = new StoreLog()) {
+            withoutParking.open(Set.of("orders"));
+            assertThat(log.lines("OUTBOX-354"))
+                    .singleElement()
+                    .asString()
+                    .contains("'orders@billing'", "quarantined", "outbox.consumer.orders.on-failure=park");
+
+            execute("UPDATE outbox_quarantine SET format = " + ReprocessRequest.FORMAT);
+            withoutParking.open(Set.of("orders"));
+            assertThat(log.lines("OUTBOX-354")).hasSize(1);
         }
     }
 
