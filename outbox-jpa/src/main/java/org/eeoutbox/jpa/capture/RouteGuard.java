@@ -5,6 +5,8 @@ import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.internal.log.Log;
@@ -23,6 +25,7 @@ final class RouteGuard {
     private final boolean hasRelay;
     private final BooleanSupplier listsStores;
     private final LogLimiter warnings = new LogLimiter(System::nanoTime);
+    private final Set<String> copies = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a guard.
@@ -57,7 +60,10 @@ final class RouteGuard {
     private void check(Connection connection, CaptureTarget target, Scope scope, String channel) throws SQLException {
         boolean onlyWarns = !hasRelay && scope.tenant().isEmpty();
         Route route = target.routeOf(connection, channel, onlyWarns);
-        if (route == Route.OWN || (route == Route.SERVED && !listsStores.getAsBoolean())) {
+        if (route == Route.OWN || (route != Route.UNSERVED && !listsStores.getAsBoolean())) {
+            if (route == Route.COPY) {
+                warnOfCopy(String.valueOf(connection.getCatalog()));
+            }
             return;
         }
         if (!onlyWarns) {
@@ -70,6 +76,18 @@ final class RouteGuard {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "OUTBOX-163 A transaction's " + problem(connection, scope, channel, route) + suppressed);
+        }
+    }
+
+    /** Only once, since a deployment of its own may well serve the copy. */
+    private void warnOfCopy(String database) {
+        if (copies.add(database)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-176 A transaction has stored events in another database (" + database + "), which is a copy"
+                            + " of the outbox's own. This application does not publish them, and the copied tables do not"
+                            + " show whether another does. Unless one does, add a bean of type org.eeoutbox.spi.Tenants"
+                            + " that lists the database in stores(). See docs/tenants.md.");
         }
     }
 

@@ -23,6 +23,8 @@ public final class CaptureTarget {
         OWN,
         /** In other tables, where a relay has registered the channel. */
         SERVED,
+        /** In a copy of the store's tables, whose registration of the channel may have come with the copy. */
+        COPY,
         /** In other tables, or in none. */
         UNSERVED
     }
@@ -89,10 +91,14 @@ public final class CaptureTarget {
         if (!dialect.exists(connection, names, "outbox_schema")) {
             return Route.UNSERVED;
         }
-        if (made != null && made.equals(Origin.made(connection, dialect, names))) {
+        Origin.Made other = Origin.made(connection, dialect, names);
+        if (made != null && made.equals(other)) {
             return Route.OWN;
         }
         String registered = dialect.text(names, "SELECT 1 FROM outbox_channel WHERE channel = ?");
-        return Sql.verbatim(connection).exists(registered, channel) ? Route.SERVED : Route.UNSERVED;
+        if (!Sql.verbatim(connection).exists(registered, channel)) {
+            return Route.UNSERVED;
+        }
+        return made != null && other != null && made.at().equals(other.at()) ? Route.COPY : Route.SERVED;
     }
 }

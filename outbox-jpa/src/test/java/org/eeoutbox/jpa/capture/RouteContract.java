@@ -89,6 +89,41 @@ abstract class RouteContract {
         assertThat(events(home())).isEmpty();
     }
 
+    /** A copy brings the original's registration along, whether or not it gets a relay. */
+    @ParameterizedTest
+    @EnumSource
+    void aCopyOfTheDatabaseIsNamedOnce(Provider provider) {
+        registerRelay(tenant());
+        List<String> log = new ArrayList<>();
+        LOG.setFilter(entry -> !log.add(entry.getMessage()));
+        EntityManagerFactory routed = unit(provider, tenant());
+
+        fire(routed, "first");
+        fire(routed, "second");
+
+        assertThat(statements).isEmpty();
+        assertThat(events(tenant())).containsExactly("first", "second");
+        assertThat(log).singleElement().asString().startsWith("OUTBOX-176").contains("(acme)", "copy");
+    }
+
+    @Test
+    void aDatabaseWithTablesAndARelayOfItsOwnIsNotTakenForACopy() {
+        String shift = "UPDATE outbox_schema SET applied_at = applied_at %s INTERVAL '1' SECOND";
+        DatabaseServer.execute(tenant(), shift.formatted("+"));
+        try {
+            registerRelay(tenant());
+            List<String> log = new ArrayList<>();
+            LOG.setFilter(entry -> !log.add(entry.getMessage()));
+
+            fire(unit(Provider.HIBERNATE, tenant()), "acme");
+
+            assertThat(events(tenant())).containsExactly("acme");
+            assertThat(log).isEmpty();
+        } finally {
+            DatabaseServer.execute(tenant(), shift.formatted("-"));
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void theStoresOwnUrlCostsNoStatement(Provider provider) {
