@@ -40,7 +40,7 @@ public record ChannelStatus(
         EXTERNAL,
         /** An event that is pending, or waits at its consumer's request, is over a minute old, or another is overdue by as much. */
         LAGGING,
-        /** It has quarantined events or blocked aggregates. */
+        /** It has quarantined events or blocked aggregates, or an event that cannot be delivered although it uses no attempt. */
         DEGRADED,
         /** None of the above. */
         OK

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.ReadTimeout;
 import org.eeoutbox.jpa.jdbc.Sql;
 
 /** SQL on the connection on which an EntityManager takes part in the transaction. Nothing here flushes. */
@@ -31,6 +32,24 @@ public interface TransactionSql extends CallerSql {
         return isEclipseLink(em)
                 ? new ByConnection(em.unwrap(Connection.class), timeoutSeconds)
                 : new ByNativeQuery(em, timeoutSeconds);
+    }
+
+    /**
+     * The same for statements that may wait long for a lock. They are cancelled before the connection's {@link ReadTimeout},
+     * as {@link Sql} does by itself.
+     */
+    static TransactionSql cancelledInTime(EntityManager em, int timeoutSeconds) {
+        TransactionSql sql = early(em, timeoutSeconds);
+        if (sql instanceof ByConnection) {
+            return sql;
+        }
+        try {
+            int read =
+                    ProviderConnection.use(em, sql, ReadTimeout::querySeconds).orElse(0);
+            return read > 0 && (timeoutSeconds == 0 || read < timeoutSeconds) ? early(em, read) : sql;
+        } catch (SQLException e) {
+            throw new PersistenceException(e);
+        }
     }
 
     private static boolean isEclipseLink(EntityManager em) {

@@ -66,6 +66,11 @@ public interface Diagnostics {
     /** Finds transactions that have been open for at least this long. */
     List<Finding> transactions(Sql sql, Duration age) throws SQLException;
 
+    /** Finds out whether the server ever ends the transaction of a connection that was silently lost. */
+    default List<Finding> timeouts(Sql sql) throws SQLException {
+        return List.of();
+    }
+
     /** Finds replication slots that are abandoned, lost or missing. */
     default List<Finding> slots(Sql sql) throws SQLException {
         return List.of();

@@ -13,7 +13,9 @@ public record Finding(Severity severity, String problem, String fix) {
         /** Something is slow or at risk. */
         WARNING,
         /** The check, or a part of it, could not be made. */
-        SKIPPED
+        SKIPPED,
+        /** A default of the server is worth changing. Unlike a warning, it does not fail the run. */
+        ADVICE
     }
 
     public static Finding error(String problem, String fix) {

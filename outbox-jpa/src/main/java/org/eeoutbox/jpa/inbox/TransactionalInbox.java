@@ -240,7 +240,7 @@ public class TransactionalInbox implements Inbox {
 
     private InboxTable table(Recipient recipient, String consumer) {
         int timeout = Batch.current().map(Batch::lockTimeoutSeconds).orElse(0);
-        return new InboxTable(TransactionSql.early(em, timeout), recipient.schema(), consumer);
+        return new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer);
     }
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */

@@ -10,7 +10,7 @@ import java.time.Duration;
  * with the statement and keeps its locks. So {@link Sql} has a statement cancelled shortly before, and work that is known to
  * be slow extends the timeout. Drivers know the value without asking the server.
  */
-final class ReadTimeout {
+public final class ReadTimeout {
 
     private ReadTimeout() {}
 
@@ -25,7 +25,7 @@ final class ReadTimeout {
     }
 
     /** The query timeout that expires first: nine tenths, in the whole seconds that JDBC takes. 0 if there is no timeout. */
-    static int querySeconds(Connection connection) throws SQLException {
+    public static int querySeconds(Connection connection) throws SQLException {
         long millis = millis(connection);
         return millis == 0 ? 0 : (int) Math.max(1, millis * 9 / 10_000);
     }

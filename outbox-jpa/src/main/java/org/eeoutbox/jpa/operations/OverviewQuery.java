@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 record OverviewQuery(Sql sql, Instant now) {
 
     private static final Duration MAX_LAG = Duration.ofMinutes(1);
+
+    /** Such a failure uses no attempt, so its event never reaches the quarantine. */
+    private static final String STORE_FAILURE = OutboxStoreException.class.getSimpleName();
 
     /** An aggregate that is catching up after a block, or is in a slow call, has a row in outbox_blocked but is healthy. */
     private static final String UNHEALTHY = " AND NOT EXISTS"
@@ -105,8 +109,8 @@ record OverviewQuery(Sql sql, Instant now) {
         }
         return Optional.of(
                 oldest.waiting().isPresent()
-                        ? "A waiting event is " + lag.toSeconds() + " s overdue."
-                        : "The oldest pending event is " + lag.toSeconds() + " s old.");
+                        ? "The waiting event " + oldest.id() + " is " + lag.toSeconds() + " s overdue."
+                        : "The oldest pending event, " + oldest.id() + ", is " + lag.toSeconds() + " s old.");
     }
 
     private Verdict verdict(
@@ -129,13 +133,21 @@ record OverviewQuery(Sql sql, Instant now) {
             return new Verdict(State.LAGGING, lateness.get());
         }
         Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
-        String notes = note("Events in slow calls", kinds.get(Failed.RUNNING))
+        Optional<String> stuck = firstOld(channel, registration.shards(), kinds, STORE_FAILURE)
+                .map(id -> " Event " + id + " is retried without limit, because the outbox's tables fail for it."
+                        + " Another session may hold its inbox key.");
+        Optional<String> slow = firstOld(channel, registration.shards(), kinds, Failed.RUNNING)
+                .map(id -> " Event " + id + " is over a minute old, and in a slow call.");
+        String notes = stuck.orElse("")
+                + slow.orElse("")
+                + note("Events in slow calls", kinds.get(Failed.RUNNING))
                 + note(
                         "Events waiting at their consumer's request or for an unavailable tenant",
                         kinds.get(Failed.RETRY_AFTER))
                 + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE))
                 + note("Events whose tenant has another store, or no known one", kinds.get(Failed.WRONG_STORE));
         return quarantined.value() + blocked.value() > 0
+                        || stuck.isPresent()
                         || kinds.containsKey(Failed.UNKNOWN_TYPE)
                         || kinds.containsKey(Failed.WRONG_STORE)
                 ? new Verdict(
@@ -159,6 +171,25 @@ record OverviewQuery(Sql sql, Instant now) {
                 channel,
                 now.minus(MAX_LAG));
         return kinds;
+    }
+
+    /** A waiting event with this kind of error that is over a minute old, among the events that {@code kinds} counts. */
+    private Optional<UUID> firstOld(String channel, int shards, Map<String, Long> kinds, String kind)
+            throws SQLException {
+        if (!kinds.containsKey(kind)) {
+            return Optional.empty();
+        }
+        return sql.first(
+                row -> sql.syntax().uuid(row, 1),
+                "SELECT id FROM (SELECT id, error_kind, occurred_at FROM " + waitingIn(shards)
+                        + " AND available_at >= ?"
+                        + sql.syntax().limit(Scans.CAP)
+                        + ") w WHERE error_kind = ? AND occurred_at < ? ORDER BY occurred_at"
+                        + sql.syntax().limit(1),
+                channel,
+                now.minus(MAX_LAG),
+                kind,
+                now.minus(MAX_LAG));
     }
 
     private static String waitingIn(int shards) {

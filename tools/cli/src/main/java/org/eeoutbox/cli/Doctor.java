@@ -55,6 +55,7 @@ final class Doctor {
         results.put("isolation", attempt(this::isolation));
         results.put("durability", attempt(() -> diagnostics.durability(sql)));
         results.put("transactions", attempt(() -> diagnostics.transactions(sql, transactionAge)));
+        results.put("timeouts", attempt(() -> diagnostics.timeouts(sql)));
         results.put("slots", attempt(from(1, () -> diagnostics.slots(sql))));
         results.put(
                 "unread",

@@ -56,7 +56,8 @@ final class DoctorCommand extends BaseCommand {
         }
         boolean healthy = results.values().stream()
                 .flatMap(List::stream)
-                .allMatch(finding -> finding.severity() == Finding.Severity.SKIPPED);
+                .map(Finding::severity)
+                .noneMatch(severity -> severity == Finding.Severity.ERROR || severity == Finding.Severity.WARNING);
         if (isJson()) {
             out().println(json(results).add("healthy", healthy).build());
         } else {

@@ -70,6 +70,21 @@ class DoctorPostgreSqlIT extends DoctorContract {
         sql.execute("ALTER TABLE outbox_event SET LOGGED");
     }
 
+    /** It is PostgreSQL's default, so it must not fail the scripts that run the doctor. */
+    @Test
+    void advisesAnIdleTransactionTimeoutAndStillSucceeds() throws SQLException {
+        String finding = findings("timeouts");
+        assertThat(finding).startsWith("advice").contains("idle_in_transaction_session_timeout");
+        assertThat(run("doctor").exitCode()).isZero();
+
+        apply(finding);
+        try {
+            assertThat(findings("timeouts")).isEmpty();
+        } finally {
+            sql.execute("ALTER DATABASE " + sql.connection().getCatalog() + " RESET ALL");
+        }
+    }
+
     @Test
     void findsATransactionInDoubt() throws SQLException {
         sql.execute("BEGIN; PREPARE TRANSACTION 'xa-1'");

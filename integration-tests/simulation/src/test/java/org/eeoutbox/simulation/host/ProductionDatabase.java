@@ -26,6 +26,11 @@ public final class ProductionDatabase implements AutoCloseable {
 
     /** Closes the server with itself. */
     public ProductionDatabase(DatabaseServer server) throws SQLException {
+        this(server, "");
+    }
+
+    /** The same with more parameters for the nodes' JDBC URL, such as {@code &socketTimeout=2}. */
+    public ProductionDatabase(DatabaseServer server, String parameters) throws SQLException {
         this.server = server;
         this.mySql = server.product() == DatabaseProduct.MYSQL;
         schema = new Schema(server.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT);
@@ -34,7 +39,7 @@ public final class ProductionDatabase implements AutoCloseable {
                 .orElseThrow();
         execute(mySql ? roles.replaceAll("(?m)^--.*", "").split(";\n", 0) : new String[] {roles});
         execute("CREATE TABLE effect (name varchar(200))", "GRANT INSERT ON effect TO outbox_application");
-        nodes = new Database(user("shop", "outbox_application, outbox_relay"));
+        nodes = new Database(user("shop", "outbox_application, outbox_relay") + parameters);
         operator = unpooled(user("oncall", "outbox_operator"));
         eraser = unpooled(user("privacy", "outbox_operator, outbox_eraser"));
     }

@@ -49,9 +49,13 @@ abstract class Deployed {
 
     abstract DatabaseServer startServer();
 
+    String urlParameters() {
+        return "";
+    }
+
     @BeforeAll
     void install() throws SQLException {
-        database = new ProductionDatabase(startServer());
+        database = new ProductionDatabase(startServer(), urlParameters());
         operations = new OperationsDatabase(database.operator, database.schema).as("olga");
     }
 
@@ -127,12 +131,16 @@ abstract class Deployed {
         nodes.clear();
     }
 
-    /** Commits events, waits until nothing is left to deliver, and returns the ids of all published ones in order. */
-    List<UUID> fire(Object... events) {
+    void commit(Object... events) {
         application.call(() -> {
             application.beans().select(Shop.Orders.class).get().fire(List.of(events));
             return true;
         });
+    }
+
+    /** Commits events, waits until nothing is left to deliver, and returns the ids of all published ones in order. */
+    List<UUID> fire(Object... events) {
+        commit(events);
         awaitDrained();
         return find(EventState.PUBLISHED, "orders").stream()
                 .sorted(Comparator.comparing(event -> event.sequence().orElseThrow()))

@@ -122,6 +122,19 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         return findings;
     }
 
+    @Override
+    public List<Finding> timeouts(Sql sql) throws SQLException {
+        return sql.list(
+                row -> new Finding(
+                        Finding.Severity.ADVICE,
+                        "idle_in_transaction_session_timeout is off for this user. If a consumer's connection is silently"
+                                + " lost, its transaction keeps the event's inbox key, and the event waits for hours.",
+                        "Set it for the application's sessions, to more than the longest pause in its transactions:"
+                                + " ALTER DATABASE " + row.getString(1)
+                                + " SET idle_in_transaction_session_timeout = '5min';"),
+                "SELECT quote_ident(current_database()) WHERE current_setting('idle_in_transaction_session_timeout') = '0'");
+    }
+
     /** Any slot of the server can fill its disk, whichever database it belongs to. */
     @Override
     public List<Finding> slots(Sql sql) throws SQLException {
