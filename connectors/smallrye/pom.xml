@@ -20,7 +20,6 @@
     <mutiny.version>3.1.0</mutiny.version>
     <mutiny-zero.version>1.1.0</mutiny-zero.version>
     <smallrye-converters.version>3.0.0</smallrye-converters.version>
-    <vertx.version>4.5.24</vertx.version>
     <jboss-logging.version>3.6.1.Final</jboss-logging.version>
     <reactive-streams-operators.version>3.0.1</reactive-streams-operators.version>
   </properties>
@@ -202,6 +201,10 @@
         <exclusion>
           <groupId>org.jboss.logging</groupId>
           <artifactId>jboss-logging</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-core</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

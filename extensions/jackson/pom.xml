@@ -14,7 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.jackson</automatic.module.name>
-    <jackson.version>2.21.2</jackson.version>
   </properties>
 
   <dependencies>

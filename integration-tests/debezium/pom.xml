@@ -16,6 +16,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <debezium.version>3.6.1.Final</debezium.version>
+    <!-- This Debezium brings Kafka Connect 4.3, which needs a client of its own version. -->
+    <kafka.version>4.3.1</kafka.version>
     <it.smoke>DebeziumIT,ReaderWarningsIT</it.smoke>
   </properties>
 

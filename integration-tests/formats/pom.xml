@@ -47,7 +47,7 @@
       <!-- As in docs/schema-registries.md: Apicurio's HTTP client needs this, and outbox-starter-payara excludes it. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
-      <version>4.1.130.Final</version>
+      <version>${netty.version}</version>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -94,7 +94,8 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>3.10.3</version>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <!-- Older than the runtime, as for a user who upgrades only the outbox. -->
+          <protocVersion>4.34.1</protocVersion>
         </configuration>
         <executions>
           <execution>

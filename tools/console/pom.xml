@@ -45,7 +45,7 @@
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
-      <version>4.12</version>
+      <version>4.18</version>
     </dependency>
     <dependency>
       <!-- Unpacked below: as a WebJar it would add public paths to the user's application. -->
