@@ -20,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
@@ -133,9 +132,9 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
     }
 
     @Override
-    public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+    public List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
         try {
-            return new RenameSearch(mapper).find(mapper.readTree(payload), mapper.constructType(type));
+            return new RenameSearch(mapper).run(mapper.readTree(payload), mapper.constructType(type));
         } catch (IOException e) {
             throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
         }

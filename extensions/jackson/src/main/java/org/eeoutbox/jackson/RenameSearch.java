@@ -11,46 +11,46 @@ import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 
-/** Finds an object in a payload that lacks a property of its class, and has one that Jackson has ignored. */
+/** Finds the properties that a payload's objects lack, and those that Jackson has ignored. */
 final class RenameSearch {
 
     private final DeserializationConfig config;
     private final DeserializationContext context;
+    private final Set<UnmatchedProperties> found = new LinkedHashSet<>();
 
     RenameSearch(ObjectMapper mapper) {
         config = mapper.getDeserializationConfig();
         context = ((DefaultDeserializationContext) mapper.getDeserializationContext()).createDummyInstance(config);
     }
 
+    List<UnmatchedProperties> run(JsonNode json, JavaType type) throws JsonMappingException {
+        find(json, type);
+        return List.copyOf(found);
+    }
+
     /** Leaves out polymorphic types, custom deserializers, and classes that accept any name. */
-    Optional<UnmatchedProperties> find(JsonNode json, JavaType type) throws JsonMappingException {
+    private void find(JsonNode json, JavaType type) throws JsonMappingException {
         if (type.isReferenceType()) {
-            return find(json, type.getContentType());
-        }
-        if (type.isContainerType()) {
+            find(json, type.getContentType());
+        } else if (type.isContainerType()) {
             for (JsonNode element : json) {
-                Optional<UnmatchedProperties> found = find(element, type.getContentType());
-                if (found.isPresent()) {
-                    return found;
-                }
+                find(element, type.getContentType());
             }
         } else if (json.isObject()
                 && context.findRootValueDeserializer(type) instanceof BeanDeserializerBase bean
                 && config.introspect(type).findAnySetterAccessor() == null) {
-            return findInBean(json, type, bean);
+            findInBean(json, type, bean);
         }
-        return Optional.empty();
     }
 
-    private Optional<UnmatchedProperties> findInBean(JsonNode json, JavaType type, BeanDeserializerBase bean)
-            throws JsonMappingException {
+    private void findInBean(JsonNode json, JavaType type, BeanDeserializerBase bean) throws JsonMappingException {
         Set<String> missing = new TreeSet<>();
         Map<String, SettableBeanProperty> aliases = new HashMap<>();
         bean.properties().forEachRemaining(property -> {
@@ -67,15 +67,12 @@ final class RenameSearch {
                 continue;
             }
             missing.remove(property.getName());
-            Optional<UnmatchedProperties> found = find(json.get(name), property.getType());
-            if (found.isPresent()) {
-                return found;
-            }
+            find(json.get(name), property.getType());
         }
         // The class's own computed getters.
-        if (!missing.isEmpty()) {
+        if (!unknown.isEmpty()) {
             config.introspect(type).findProperties().forEach(property -> unknown.remove(property.getName()));
         }
-        return UnmatchedProperties.of(type.getRawClass(), missing, unknown);
+        found.add(new UnmatchedProperties(type.getRawClass(), List.copyOf(missing), List.copyOf(unknown)));
     }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +17,12 @@ class RenameSearchTest {
 
     public record Cart(List<Line> lines, Map<String, Line> gifts) {}
 
-    private static Optional<UnmatchedProperties> search(String json, Class<?> type) {
-        return new JacksonPayloads().unmatched(json.replace('\'', '"').getBytes(UTF_8), type);
+    private static List<UnmatchedProperties> search(String json, Class<?> type) {
+        return new JacksonPayloads()
+                .unmatched(json.replace('\'', '"').getBytes(UTF_8), type).stream()
+                        .filter(object ->
+                                !object.missing().isEmpty() && !object.unknown().isEmpty())
+                        .toList();
     }
 
     @Test

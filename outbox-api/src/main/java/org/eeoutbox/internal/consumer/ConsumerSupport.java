@@ -2,7 +2,7 @@ package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Type;
 import java.sql.SQLException;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
@@ -35,10 +35,10 @@ public interface ConsumerSupport {
      *
      * @param payload JSON in UTF-8
      * @param type the consumer's class
-     * @return the first object, at any depth, that looks as if a property had been renamed
+     * @return the result for its objects at any depth
      */
-    default Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
-        return Optional.empty();
+    default List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return List.of();
     }
 
     /**

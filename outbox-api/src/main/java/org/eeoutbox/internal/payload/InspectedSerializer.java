@@ -2,7 +2,6 @@ package org.eeoutbox.internal.payload;
 
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Optional;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,9 +33,9 @@ public interface InspectedSerializer extends PayloadSerializer {
      *
      * @param payload JSON in UTF-8
      * @param type the consumer's class
-     * @return the first object, at any depth, that looks as if a property had been renamed
+     * @return the result for its objects at any depth
      */
-    default Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
-        return Optional.empty();
+    default List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return List.of();
     }
 }

@@ -151,7 +151,7 @@ public final class Dispatcher {
     public Selection select(String channel, String consumer, Envelope received, TenantScope tenant, Attempt attempt) {
         Consumers all = of(channel);
         List<ConsumerBean> methods = requireNonNull(all.byName().get(consumer));
-        Envelope event = open(channel, unwrap(received));
+        Envelope event = open(channel, withKnownId(channel, consumer, unwrap(received), tenant));
         Map<ConsumerBean, EventSelector.Choice> selected = new LinkedHashMap<>();
         methods.forEach(
                 each -> select(each, methods.size(), event.metadata()).ifPresent(choice -> selected.put(each, choice)));
@@ -167,8 +167,11 @@ public final class Dispatcher {
                     target.consumer().method(),
                     policy::hasRuleFor,
                     all.settings().abortPolicy());
-            Call call = new Call(
-                    channel, consumer, target.traits().name(), takesBytes(choice) ? event : deserialized, outcome);
+            Envelope taken = takesBytes(choice) ? event : deserialized;
+            if (foreign(channel).connectJson().orElse(true)) {
+                taken = invoker.dataFor(taken, choice.javaType());
+            }
+            Call call = new Call(channel, consumer, target.traits().name(), taken, outcome);
             calls.add(new Invocation(invoker, target, choice, call, attempt));
         });
         return new Selection(event, calls);
@@ -184,6 +187,15 @@ public final class Dispatcher {
     /** For work that opens the persistence context, whose callbacks may use request-scoped beans. */
     public boolean inRequest(BooleanSupplier work) {
         return invoker.requests().within(work::getAsBoolean);
+    }
+
+    /** An event that the inbox has under its former id keeps that id, and so stays a duplicate. */
+    private Envelope withKnownId(String channel, String consumer, Envelope event, TenantScope tenant) {
+        return foreign(channel)
+                .withFormerId(event)
+                .filter(former -> isIdempotent(channel, consumer)
+                        && tenant.call(() -> support.hasProcessed(former.metadata(), consumer)))
+                .orElse(event);
     }
 
     /** A class that is read from Kafka Connect's envelope would silently have empty fields. */

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.operations.Repair;
 
 /**
  * How a channel reads the messages of a producer that sends no CloudEvents. Immutable.
@@ -86,18 +88,42 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
 
     /** A binary value is given in Base64, since different ones can decode to the same text. */
     private Optional<String> valueOf(EventMetadata event, String header) {
-        return event.header(header)
-                .flatMap(text -> text.indexOf(UNDECODABLE) < 0 && text.indexOf('\0') < 0
-                        ? plain(text)
-                        : Optional.ofNullable(BrokerRecord.rawHeadersOf(event).get(header))
-                                .map(Base64.getEncoder()::encodeToString))
-                .filter(text -> !text.isBlank());
+        Optional<String> text = event.header(header);
+        if (text.isPresent() && !isText(text.get())) {
+            return Optional.ofNullable(BrokerRecord.rawHeadersOf(event).get(header))
+                    .map(Base64.getEncoder()::encodeToString);
+        }
+        return text.flatMap(this::plain)
+                .map(bytes -> {
+                    String decoded = new String(bytes, UTF_8);
+                    return isText(decoded) ? decoded : Base64.getEncoder().encodeToString(bytes);
+                })
+                .filter(value -> !value.isBlank());
     }
 
-    private Optional<String> plain(String text) {
-        return unwraps()
-                ? ConnectJson.unwrap(text.getBytes(UTF_8)).map(bytes -> new String(bytes, UTF_8))
-                : Optional.of(text);
+    private static boolean isText(String decoded) {
+        return decoded.indexOf(UNDECODABLE) < 0 && decoded.indexOf('\0') < 0;
+    }
+
+    private Optional<byte[]> plain(String text) {
+        byte[] written = text.getBytes(UTF_8);
+        return unwraps() ? ConnectJson.unwrap(written) : Optional.of(written);
+    }
+
+    /** The event as release 5 identified it, if that differs: it decoded a binary id inside JsonConverter's envelope as text. */
+    Optional<Envelope> withFormerId(Envelope event) {
+        return Optional.ofNullable(headers.get(ID))
+                .flatMap(event.metadata()::header)
+                .filter(ForeignFormat::isText)
+                .flatMap(this::plain)
+                .map(bytes -> new String(bytes, UTF_8))
+                .filter(id -> id.indexOf(UNDECODABLE) >= 0)
+                .map(id -> {
+                    Map<String, String> attributes =
+                            new HashMap<>(event.metadata().attributes());
+                    attributes.put(ID, id);
+                    return new Envelope(RecordMetadata.withAttributes(event.metadata(), attributes), event.payload());
+                });
     }
 
     /** An identified event as its consumers get it. Throws if it lacks one of the headers. */
@@ -136,6 +162,17 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
         return new OutboxMessageException("The message" + place + " has no header '" + header + "' with its event's "
                 + attribute + ". Make its producer send one, or correct '"
                 + ConsumerSettings.key(channel, attribute + "-header")
-                + "'. For a parked copy, use outboxctl repair with --set-header " + header + "=VALUE.");
+                + "'. For a parked copy, use outboxctl repair with --set-header " + inCopy(attribute, header)
+                + "=VALUE.");
+    }
+
+    /** A parked copy stores a header whose name the outbox does not allow as the value of another. */
+    private static String inCopy(String attribute, String header) {
+        try {
+            Repair.headerChanges(Map.of(header, ""));
+            return header;
+        } catch (OutboxMessageException notAllowed) {
+            return "outbox.header." + attribute + "=" + URLEncoder.encode(header, UTF_8);
+        }
     }
 }

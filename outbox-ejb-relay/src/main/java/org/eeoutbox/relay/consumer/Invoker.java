@@ -58,6 +58,10 @@ final class Invoker {
         return decoder.decode(event, type, version);
     }
 
+    Envelope dataFor(Envelope event, Type type) {
+        return decoder.dataFor(event, type);
+    }
+
     Requests requests() {
         return requests;
     }

@@ -40,6 +40,9 @@ final class PayloadDecoder {
             + " Formats other than JSON need a PayloadDeserializer bean, or a PayloadFormat such as outbox-avro.";
     private static final String FORMAT_ADVICE = "It is damaged, or its schema is incompatible with that of the class.";
 
+    private static final String EMPTY_ADVICE = "It has zero bytes, which is neither JSON nor a tombstone."
+            + " Make its producer send a null value for a tombstone, or take a String or byte[].";
+
     private record Step(String type, int fromVersion) {}
 
     private final List<PayloadProtector> protectors;
@@ -113,9 +116,24 @@ final class PayloadDecoder {
         if (type.equals(String.class)) {
             return new String(bytes, UTF_8);
         }
-        Object read = parse(type, JSON_ADVICE, () -> deserializer.deserialize(bytes, type));
+        Object read = parse(type, jsonAdvice(bytes), () -> deserializer.deserialize(bytes, type));
         renames.check(event.metadata(), bytes, type, !protectors.isEmpty() && isEncrypted(event.metadata()));
         return read;
+    }
+
+    private static String jsonAdvice(byte[] payload) {
+        return payload.length == 0 ? EMPTY_ADVICE : JSON_ADVICE;
+    }
+
+    /** Replaces an {@link UnlabelledCloudEvent} with its data, unless the class takes it whole. */
+    Envelope dataFor(Envelope event, Type type) {
+        if (event.metadata().attribute("specversion").isPresent() || !(event.payload() instanceof byte[] payload)) {
+            return event;
+        }
+        return UnlabelledCloudEvent.in(payload)
+                .filter(found -> !found.isTakenWholeBy(renames.propertiesOf(type)))
+                .map(found -> new Envelope(event.metadata(), found.data()))
+                .orElse(event);
     }
 
     boolean isEncrypted(EventMetadata event) {
@@ -143,7 +161,7 @@ final class PayloadDecoder {
             return payload;
         }
         requireNotNewer(event, version);
-        JsonObject json = parse(JsonObject.class, JSON_ADVICE, () -> {
+        JsonObject json = parse(JsonObject.class, jsonAdvice(payload), () -> {
             try (JsonReader reader = Json.createReader(new ByteArrayInputStream(payload))) {
                 return reader.readObject();
             }

@@ -1,23 +1,33 @@
 package org.eeoutbox.relay.consumer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
+import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadDeserializer;
 
 /**
- * Warns, once for each event type and class, of a JSON payload that looks as if a property had been renamed. A comparison
- * costs more than reading the payload, so each sequence of property names is compared only once. Thread-safe.
+ * Warns, once for each event type and property, of a JSON payload that looks as if a property had been renamed. A comparison
+ * costs more than reading the payload, so each sequence of property names is compared once, and then only a sample. Thread-safe.
+ *
+ * <p>JSON-B omits a property that is null. To a class that takes only some of an event's properties, that looks like a rename.
+ * So such a class needs more evidence: the property cannot be null, it has vanished as a new name appeared, or it never comes.
  */
 final class RenameWatch {
 
@@ -34,12 +44,56 @@ final class RenameWatch {
     /** A producer may send a map where the class has a bean. Its keys, such as addresses or ids, are data. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_$@][\\p{L}_-]{0,49}\\d{0,2}");
 
-    private record Seen(Set<Long> shapes, Set<String> reported, AtomicLong skipped) {}
+    /** What the objects of one class have had so far. */
+    private record History(Set<String> neverSent, Set<String> unknown, Set<String> reported) {}
 
-    private final BiFunction<byte[], Type, Optional<UnmatchedProperties>> comparison;
-    private final Map<Type, Seen> byClass = new ConcurrentHashMap<>();
+    /** The payloads of one event type that were read as one class. */
+    private static final class Seen {
+        final Set<Long> shapes = ConcurrentHashMap.newKeySet();
+        final AtomicLong count = new AtomicLong();
+        private final Map<Class<?>, History> byOwner = new HashMap<>();
+        private final boolean takesAll;
 
-    RenameWatch(BiFunction<byte[], Type, Optional<UnmatchedProperties>> comparison) {
+        Seen(Type target) {
+            takesAll = EventClasses.hierarchy(ConsumerMethod.raw(target)).stream()
+                    .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
+        }
+
+        /** The missing properties that seem renamed. A report needs a missing and an unknown name that no earlier one had. */
+        synchronized List<String> renamed(UnmatchedProperties object, long payloads) {
+            History history = byOwner.computeIfAbsent(
+                    object.owner(),
+                    any -> new History(new HashSet<>(object.missing()), new HashSet<>(), new HashSet<>()));
+            history.neverSent.retainAll(object.missing());
+            boolean hasNewName = history.unknown.size() < MAX_SHAPES && history.unknown.addAll(object.unknown());
+            List<String> renamed = new ArrayList<>();
+            for (String name : object.missing()) {
+                boolean suspect = history.neverSent.contains(name) ? payloads >= SAMPLE : hasNewName;
+                if ((suspect || takesAll || isPrimitive(object.owner(), name)) && !history.reported.contains(name)) {
+                    renamed.add(name);
+                }
+            }
+            if (renamed.isEmpty() || history.reported.containsAll(object.unknown())) {
+                return List.of();
+            }
+            history.reported.addAll(renamed);
+            history.reported.addAll(object.unknown());
+            return renamed;
+        }
+
+        private static boolean isPrimitive(Class<?> owner, String name) {
+            return EventClasses.hierarchy(owner).stream()
+                    .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                    .anyMatch(field ->
+                            field.getName().equals(name) && field.getType().isPrimitive());
+        }
+    }
+
+    private final BiFunction<byte[], Type, List<UnmatchedProperties>> comparison;
+    private final Map<Type, Map<String, Seen>> byClass = new ConcurrentHashMap<>();
+    private final Map<Type, List<String>> properties = new ConcurrentHashMap<>();
+
+    RenameWatch(BiFunction<byte[], Type, List<UnmatchedProperties>> comparison) {
         this.comparison = comparison;
     }
 
@@ -48,45 +102,56 @@ final class RenameWatch {
         if (deserializer instanceof InspectedSerializer own) {
             return new RenameWatch(own::unmatched);
         }
-        return new RenameWatch((payload, type) -> Optional.empty());
+        return new RenameWatch((payload, type) -> List.of());
+    }
+
+    /** The JSON names of a class. Empty unless it is read property by property. */
+    List<String> propertiesOf(Type target) {
+        return properties.computeIfAbsent(
+                target,
+                any -> compare("{}".getBytes(UTF_8), target).stream()
+                        .flatMap(object -> object.missing().stream())
+                        .toList());
     }
 
     /** Takes a payload that has been read successfully. Never fails its delivery. */
     void check(EventMetadata event, byte[] payload, Type target, boolean encrypted) {
-        Seen seen = byClass.computeIfAbsent(
-                target,
-                any -> new Seen(ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet(), new AtomicLong()));
+        Map<String, Seen> byType = byClass.computeIfAbsent(target, any -> new ConcurrentHashMap<>());
         String type = ConsumerLog.shortened(event.attribute("type").orElse(""));
-        if (seen.reported.contains(type) || seen.reported.size() >= MAX_TYPES) {
+        Seen seen = byType.computeIfAbsent(type, any -> byType.size() < MAX_TYPES ? new Seen(target) : null);
+        if (seen == null) {
             return;
         }
-        boolean due = seen.shapes.size() < MAX_SHAPES
-                ? seen.shapes.add(shape(type, payload))
-                : seen.skipped.incrementAndGet() % SAMPLE == 0;
-        if (due) {
-            compare(payload, target)
-                    .filter(any -> seen.reported.add(type))
-                    .ifPresent(found -> ConsumerLog.RENAMED_PROPERTY.log(
-                            event.attribute("id").orElse("without id"),
-                            type,
-                            quoted(found.missing()),
-                            found.owner().getName(),
-                            unknown(found.unknown(), encrypted)));
+        long count = seen.count.incrementAndGet();
+        boolean newShape = seen.shapes.size() < MAX_SHAPES && seen.shapes.add(shape(payload));
+        if (!newShape && count % SAMPLE != 0) {
+            return;
+        }
+        for (UnmatchedProperties object : compare(payload, target)) {
+            List<String> renamed = seen.renamed(object, count);
+            if (!renamed.isEmpty()) {
+                ConsumerLog.RENAMED_PROPERTY.log(
+                        event.attribute("id").orElse("without id"),
+                        type,
+                        quoted(renamed),
+                        object.owner().getName(),
+                        unknown(object.unknown(), encrypted));
+            }
         }
     }
 
-    private Optional<UnmatchedProperties> compare(byte[] payload, Type target) {
+    private List<UnmatchedProperties> compare(byte[] payload, Type target) {
         try {
             return comparison.apply(payload, target);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             // The deserializer has accepted the payload, and this exception may quote it.
-            return Optional.empty();
+            return List.of();
         }
     }
 
     /** A hash of the property names and the braces around them, in one pass and without a parser. */
-    private static long shape(String type, byte[] json) {
-        long hash = type.hashCode();
+    private static long shape(byte[] json) {
+        long hash = 0;
         int start = 0;
         int end = 0;
         for (int i = 0; i < json.length; i++) {

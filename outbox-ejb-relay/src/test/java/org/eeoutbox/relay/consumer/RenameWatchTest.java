@@ -12,17 +12,19 @@ import org.eeoutbox.relay.delivery.TestLog;
 import org.junit.jupiter.api.Test;
 
 class RenameWatchTest {
+    record Order(long amount, String coupon) {}
+
     private final AtomicInteger comparisons = new AtomicInteger();
 
     private RenameWatch finding(String... unknown) {
         return new RenameWatch((payload, type) -> {
             comparisons.incrementAndGet();
-            return UnmatchedProperties.of(String.class, List.of("amount"), List.of(unknown));
+            return List.of(new UnmatchedProperties(Order.class, List.of("amount", "coupon"), List.of(unknown)));
         });
     }
 
     private static void check(RenameWatch watch, String type, String json) {
-        watch.check(EventMetadata.of(Map.of("type", type), Map.of()), json.getBytes(UTF_8), String.class, false);
+        watch.check(EventMetadata.of(Map.of("type", type), Map.of()), json.getBytes(UTF_8), Order.class, false);
     }
 
     @Test
@@ -57,6 +59,21 @@ class RenameWatchTest {
             assertThat(log.lines("OUTBOX-353"))
                     .hasSize(RenameWatch.MAX_TYPES)
                     .allMatch(line -> line.contains("has 'total' and others (names withheld),"));
+        }
+    }
+
+    @Test
+    void aNullablePropertyThatNeverComesIsReportedLater() {
+        RenameWatch watch = new RenameWatch(
+                (payload, type) -> List.of(new UnmatchedProperties(Order.class, List.of("coupon"), List.of("code"))));
+        try (TestLog log = new TestLog()) {
+            for (int i = 1; i < RenameWatch.SAMPLE; i++) {
+                check(watch, "placed", "{}");
+            }
+            assertThat(log.lines("OUTBOX-353")).isEmpty();
+
+            check(watch, "placed", "{}");
+            assertThat(log.lines("OUTBOX-353")).singleElement().asString().contains("lacks 'coupon' of");
         }
     }
 

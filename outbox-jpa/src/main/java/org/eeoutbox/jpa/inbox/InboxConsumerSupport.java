@@ -1,11 +1,10 @@
 package org.eeoutbox.jpa.inbox;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -17,6 +16,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.payload.JsonText;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
@@ -65,12 +65,12 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public Object fromJson(byte[] payload, Type type) {
-        return reader.read(new String(payload, UTF_8), type);
+        return reader.read(JsonText.of(payload), type);
     }
 
     @Override
-    public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
-        return RenameSearch.run(new String(payload, UTF_8), type);
+    public List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return RenameSearch.run(JsonText.of(payload), type);
     }
 
     @Override

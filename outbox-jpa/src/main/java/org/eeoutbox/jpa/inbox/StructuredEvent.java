@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -19,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.payload.JsonText;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,11 @@ final class StructuredEvent {
     StructuredEvent(Object body) {
         this.body = body;
         try {
-            envelope = parse(requireNonNull(Headers.text(body))).asJsonObject();
+            envelope = parse(JsonText.of(
+                            body instanceof byte[] bytes
+                                    ? bytes
+                                    : body.toString().getBytes(UTF_8)))
+                    .asJsonObject();
         } catch (RuntimeException e) {
             throw failure("is not a JSON object. Send one event per message, in the JSON format", e);
         }

@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.payload;
 
+import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.Jsonb;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.ValueMismatchException;
 
 /**
@@ -14,6 +16,15 @@ final class MismatchSearch extends PayloadWalk {
 
     MismatchSearch(Jsonb jsonb) {
         this.jsonb = jsonb;
+    }
+
+    @Override
+    void bean(JsonObject json, Class<?> owner) {
+        if (ReadProblems.hasVariableComponent(owner)) {
+            throw new FormatMismatchException("The payload cannot be read as " + owner.getName()
+                    + ": JSON-B cannot read a record component whose type is a type variable. Declare the value's own"
+                    + " type, or add outbox-jackson.");
+        }
     }
 
     @Override

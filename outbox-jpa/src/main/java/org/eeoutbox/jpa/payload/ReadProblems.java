@@ -147,9 +147,7 @@ final class ReadProblems {
                     ? Optional.empty()
                     : Optional.of("the payload does not name the subclass. List the subclasses in @JsonbTypeInfo.");
         }
-        if (type.isRecord()
-                && Stream.of(type.getRecordComponents())
-                        .anyMatch(component -> component.getGenericType() instanceof TypeVariable<?>)) {
+        if (hasVariableComponent(type)) {
             return Optional.of("JSON-B cannot read a record component whose type is a type variable. Declare the"
                     + " value's own type.");
         }
@@ -170,6 +168,12 @@ final class ReadProblems {
                 ? Optional.empty()
                 : Optional.of("JSON-B cannot set " + doubtful + ". Unless these are constant or derived, use a record,"
                         + " add setters and fields that are not final, or mark a constructor @JsonbCreator.");
+    }
+
+    static boolean hasVariableComponent(Class<?> type) {
+        return type.isRecord()
+                && Stream.of(type.getRecordComponents())
+                        .anyMatch(component -> component.getGenericType() instanceof TypeVariable<?>);
     }
 
     /** A field that is restored under another name casts no doubt on computed getters. */

@@ -3,26 +3,26 @@ package org.eeoutbox.jpa.payload;
 import jakarta.json.JsonObject;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.eeoutbox.spi.EventClasses;
 
-/** Finds an object in a payload that lacks a property of its class, and has one that JSON-B has ignored. */
+/** Finds the properties that a payload's objects lack, and those that JSON-B has ignored. */
 public final class RenameSearch extends PayloadWalk {
 
     private record Visit(Class<?> owner, Set<String> names) {}
 
     private final Set<Visit> visited = new HashSet<>();
-    private Optional<UnmatchedProperties> found = Optional.empty();
+    private final List<UnmatchedProperties> found = new ArrayList<>();
 
     private RenameSearch() {}
 
-    /** The first such object. The keys of a map are never taken for properties. */
-    public static Optional<UnmatchedProperties> run(String payload, Type type) {
+    /** The keys of a map are never taken for properties. */
+    public static List<UnmatchedProperties> run(String payload, Type type) {
         RenameSearch search = new RenameSearch();
         search.walk(payload, type);
         return search.found;
@@ -30,7 +30,7 @@ public final class RenameSearch extends PayloadWalk {
 
     @Override
     void bean(JsonObject json, Class<?> owner) {
-        if (found.isPresent() || !visited.add(new Visit(owner, json.keySet()))) {
+        if (!visited.add(new Visit(owner, json.keySet()))) {
             return;
         }
         Set<String> missing = new TreeSet<>();
@@ -48,7 +48,7 @@ public final class RenameSearch extends PayloadWalk {
         }
         unknown.removeAll(Mutators.acceptedNames(owner));
         unknown.removeAll(typeKeys(owner));
-        found = UnmatchedProperties.of(owner, missing, unknown);
+        found.add(new UnmatchedProperties(owner, List.copyOf(missing), List.copyOf(unknown)));
     }
 
     private static List<String> typeKeys(Class<?> owner) {

@@ -8,7 +8,6 @@ import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +38,11 @@ class RenameSearchTest {
         public String number = "";
     }
 
-    private static Optional<UnmatchedProperties> search(String json, Class<?> type) {
-        return RenameSearch.run(json.replace('\'', '"'), type);
+    private static List<UnmatchedProperties> search(String json, Class<?> type) {
+        return RenameSearch.run(json.replace('\'', '"'), type).stream()
+                .filter(object ->
+                        !object.missing().isEmpty() && !object.unknown().isEmpty())
+                .toList();
     }
 
     @Test

@@ -30,6 +30,12 @@ public class Billing {
         insert("typed", order, metadata);
     }
 
+    @Incoming("converted")
+    @Idempotent("converted")
+    public void onConverted(Order order, EventMetadata metadata) {
+        insert("converted", order, metadata);
+    }
+
     private void insert(String channel, Order order, EventMetadata metadata) {
         em.createNativeQuery("INSERT INTO invoice (channel, line) VALUES (?1, ?2)")
                 .setParameter(1, channel)

@@ -44,6 +44,9 @@ class DefaultRouterIT {
             mp.messaging.incoming.typed.topic=typed
             outbox.consumer.typed.id-header=id
             outbox.consumer.typed.type-header=eventType
+            mp.messaging.incoming.converted.connector=outbox-kafka
+            mp.messaging.incoming.converted.topics=cloud,expanded,binary
+            outbox.consumer.converted.id-header=id
             """;
 
     /** A class from each jar of outbox-starter-local and outbox-kafka. */
@@ -68,6 +71,21 @@ class DefaultRouterIT {
             "key.converter.schemas.enable", "false",
             "value.converter", "org.apache.kafka.connect.json.JsonConverter",
             "value.converter.schemas.enable", "false");
+
+    private static final String JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";
+
+    /** The converter takes its attributes from headers, since the router removes the change event's envelope. */
+    private static final Map<String, String> CLOUD_EVENTS = Map.of(
+            "transforms", "metadata,outbox",
+            "transforms.metadata.type", "org.apache.kafka.connect.transforms.HeaderFrom$Value",
+            "transforms.metadata.fields", "source,op,transaction",
+            "transforms.metadata.headers", "source,op,transaction",
+            "transforms.metadata.operation", "copy",
+            "transforms.outbox.table.fields.additional.placement", "type:header",
+            "transforms.outbox.route.topic.replacement", "cloud",
+            "header.converter", JSON_CONVERTER,
+            "value.converter", "io.debezium.converters.CloudEventsConverter",
+            "value.converter.metadata.source", "header,id:header,type:header,dataSchemaName:generate");
 
     @TempDir
     Path directory;
@@ -97,6 +115,67 @@ class DefaultRouterIT {
         }
     }
 
+    @Test
+    void cloudEventsAndBinaryIdsAreRead() throws Exception {
+        try (Postgres postgres = Postgres.builder()
+                        .config("wal_level", "logical")
+                        .fsync(false)
+                        .start();
+                KafkaBroker kafka = KafkaBroker.builder().partitions(1).start()) {
+            OutboxDatabase.execute(postgres, """
+                    CREATE TABLE outbox (id text PRIMARY KEY, aggregatetype text, aggregateid text, type text, payload jsonb);
+                    CREATE TABLE binary_outbox (LIKE outbox);
+                    ALTER TABLE binary_outbox ALTER id TYPE bytea USING id::bytea, ADD PRIMARY KEY (id);
+                    CREATE TABLE invoice (n serial, channel text, line text);
+                    INSERT INTO outbox VALUES ('e1', 'order', '42', 'OrderPlaced', '{"customer": "Zoë", "total": 5}');
+                    INSERT INTO binary_outbox
+                    SELECT decode('0102030405060708090a0b0c0d0e0f' || n, 'hex'), 'order', n::text, 'OrderPlaced',
+                      '{"customer": "Al", "total": 7}' FROM generate_series(80, 81) n""");
+            publishConverted(postgres, kafka);
+
+            try (PayaraMicro server = consumer(postgres, kafka)) {
+                await("the invoices; see " + server.log())
+                        .atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(invoices(postgres, "converted"))
+                                .containsExactlyInAnyOrder("42 Zoë 5", "42 Zoë 5", "80 Al 7", "81 Al 7"));
+            }
+            assertThat(OutboxDatabase.texts(postgres, "SELECT event_id FROM outbox_inbox"))
+                    .containsExactlyInAnyOrder(
+                            "cloud e1",
+                            "expanded e1",
+                            "binary AQIDBAUGBwgJCgsMDQ4PgA==",
+                            "binary AQIDBAUGBwgJCgsMDQ4PgQ==");
+        }
+    }
+
+    private static void publishConverted(Postgres postgres, KafkaBroker kafka) throws Exception {
+        Map<String, String> expanded = new HashMap<>(CLOUD_EVENTS);
+        expanded.putAll(Map.of(
+                "transforms.outbox.route.topic.replacement", "expanded",
+                "transforms.outbox.table.expand.json.payload", "true",
+                "value.converter.json.schemas.enable", "false"));
+        Map<String, String> binary = Map.of(
+                "table.include.list", "public.binary_outbox",
+                "transforms.outbox.route.topic.replacement", "binary",
+                "header.converter", JSON_CONVERTER);
+        Map<String, Map<String, String>> topics = Map.of("cloud", CLOUD_EVENTS, "expanded", expanded, "binary", binary);
+        try (ConnectWorker connect = ConnectWorker.withDefaults(kafka)) {
+            connect.awaitReady();
+            for (var topic : topics.entrySet()) {
+                kafka.createTopic(topic.getKey(), 1);
+                Map<String, String> config = connector(postgres, topic.getKey() + "_slot", topic.getValue());
+                config.put("publication.name", topic.getKey() + "_publication");
+                connect.put(config);
+            }
+            await().atMost(TIMEOUT)
+                    .until(() -> kafka.records("cloud").size() == 1
+                            && kafka.records("expanded").size() == 1
+                            && kafka.records("binary").size() == 2);
+        }
+        assertThat(kafka.records("cloud").get(0).headers().lastHeader("content-type"))
+                .isNull();
+    }
+
     /** Ends with a new event, behind all duplicates. */
     private static void publishTwice(Postgres postgres, KafkaBroker kafka) throws Exception {
         kafka.createTopic(TOPIC, 1);
@@ -117,8 +196,7 @@ class DefaultRouterIT {
     }
 
     private static Map<String, String> connector(Postgres postgres, String name, Map<String, String> more) {
-        Map<String, String> config = new HashMap<>(more);
-        config.putAll(Manual.database(postgres));
+        Map<String, String> config = new HashMap<>(Manual.database(postgres));
         config.putAll(Map.of(
                 "name", name,
                 "topic.prefix", name,
@@ -129,6 +207,7 @@ class DefaultRouterIT {
                 "publication.autocreate.mode", "filtered",
                 "transforms", "outbox",
                 "transforms.outbox.type", "io.debezium.transforms.outbox.EventRouter"));
+        config.putAll(more);
         return config;
     }
 
