@@ -67,11 +67,14 @@ class RunbookIT {
 
     @Test
     void everySectionWithCommandsHasATest() throws IOException {
+        Map<String, List<String>> sections = RunbookPage.commandsByHeading();
+        // ConsumerRestoreIT runs these commands, which need a broker and a server.
+        sections.remove("Restore of a consumer's database");
+
         assertThat(Stream.of(RunbookIT.class.getDeclaredMethods())
                         .flatMap(method -> Stream.ofNullable(method.getAnnotation(DisplayName.class)))
                         .map(DisplayName::value))
-                .containsExactlyInAnyOrderElementsOf(
-                        RunbookPage.commandsByHeading().keySet());
+                .containsExactlyInAnyOrderElementsOf(sections.keySet());
     }
 
     @Test
