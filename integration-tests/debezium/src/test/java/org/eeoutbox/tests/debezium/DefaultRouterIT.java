@@ -45,7 +45,7 @@ class DefaultRouterIT {
             outbox.consumer.typed.id-header=id
             outbox.consumer.typed.type-header=eventType
             mp.messaging.incoming.converted.connector=outbox-kafka
-            mp.messaging.incoming.converted.topics=cloud,expanded,binary
+            mp.messaging.incoming.converted.topics=cloud,plain,binary
             outbox.consumer.converted.id-header=id
             """;
 
@@ -142,23 +142,24 @@ class DefaultRouterIT {
             assertThat(OutboxDatabase.texts(postgres, "SELECT event_id FROM outbox_inbox"))
                     .containsExactlyInAnyOrder(
                             "cloud e1",
-                            "expanded e1",
+                            "plain e1",
                             "binary AQIDBAUGBwgJCgsMDQ4PgA==",
                             "binary AQIDBAUGBwgJCgsMDQ4PgQ==");
         }
     }
 
     private static void publishConverted(Postgres postgres, KafkaBroker kafka) throws Exception {
-        Map<String, String> expanded = new HashMap<>(CLOUD_EVENTS);
-        expanded.putAll(Map.of(
-                "transforms.outbox.route.topic.replacement", "expanded",
-                "transforms.outbox.table.expand.json.payload", "true",
-                "value.converter.json.schemas.enable", "false"));
+        Map<String, String> withSchema = new HashMap<>(CLOUD_EVENTS);
+        // The converter rejects a payload that is a string.
+        withSchema.put("transforms.outbox.table.expand.json.payload", "true");
+        Map<String, String> plain = new HashMap<>(withSchema);
+        plain.put("transforms.outbox.route.topic.replacement", "plain");
+        plain.put("value.converter.json.schemas.enable", "false");
         Map<String, String> binary = Map.of(
                 "table.include.list", "public.binary_outbox",
                 "transforms.outbox.route.topic.replacement", "binary",
                 "header.converter", JSON_CONVERTER);
-        Map<String, Map<String, String>> topics = Map.of("cloud", CLOUD_EVENTS, "expanded", expanded, "binary", binary);
+        Map<String, Map<String, String>> topics = Map.of("cloud", withSchema, "plain", plain, "binary", binary);
         try (ConnectWorker connect = ConnectWorker.withDefaults(kafka)) {
             connect.awaitReady();
             for (var topic : topics.entrySet()) {
@@ -169,7 +170,7 @@ class DefaultRouterIT {
             }
             await().atMost(TIMEOUT)
                     .until(() -> kafka.records("cloud").size() == 1
-                            && kafka.records("expanded").size() == 1
+                            && kafka.records("plain").size() == 1
                             && kafka.records("binary").size() == 2);
         }
         assertThat(kafka.records("cloud").get(0).headers().lastHeader("content-type"))
