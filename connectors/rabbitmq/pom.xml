@@ -24,7 +24,7 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-      <version>5.38.0</version>
+      <version>5.39.0</version>
       <exclusions>
         <!-- The connector uses plain sockets, and this Netty would clash with SmallRye's. -->
         <exclusion>
