@@ -4,9 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Sql;
 
 /** What the inbox does in the consumer's transaction. */
 public interface InboxDialect {
@@ -77,11 +79,13 @@ public interface InboxDialect {
     }
 
     /**
-     * SQL that rolls back a transaction whose thread may go on using the connection, such that nothing that it still writes
-     * can commit. Empty if the database cannot promise that.
+     * Rolls back the transaction of a batch whose call hangs and may go on using the connection, and returns whether it has. That
+     * call could still commit later writes without its inbox key, so a database whose lock waits time out does nothing.
+     *
+     * @param mark a transaction that has lost it is left alone, since its call's key may be durable
      */
-    default Optional<String> rollbackFromOutside() {
-        return Optional.empty();
+    default boolean rollBackFromOutside(Sql sql, BooleanSupplier mark) throws SQLException {
+        return false;
     }
 
     /** Tells the author of a consumer what aborts a transaction, and how to avoid it. */

@@ -72,23 +72,16 @@ final class BatchConnection {
         }
     }
 
-    /**
-     * Returns whether it has succeeded. It leaves a call alone that has committed, since that call's key is durable. It uses SQL,
-     * because pools refuse {@link Connection#rollback} within JTA.
-     */
+    /** Returns whether it has rolled back. It uses SQL, because pools refuse {@link Connection#rollback} within JTA. */
     synchronized boolean rollBack() {
         Marked known = marked;
         if (known == null || released) {
             return false;
         }
         try {
-            String statement = known.dialect().rollbackFromOutside().orElse(null);
-            if (statement == null || isMarkLost(new TransactionSql.ByConnection(known.connection()))) {
-                return false;
-            }
-            aborted = true;
-            Sql.verbatim(known.connection()).execute(statement);
-            return true;
+            CallerSql sql = new TransactionSql.ByConnection(known.connection());
+            aborted = known.dialect().rollBackFromOutside(Sql.verbatim(known.connection()), () -> !isMarkLost(sql));
+            return aborted;
         } catch (SQLException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot roll back a batch whose call hangs.", e);
             return false;

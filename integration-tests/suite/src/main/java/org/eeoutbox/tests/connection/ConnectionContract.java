@@ -24,6 +24,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.tests.TestDatabase;
 import org.eeoutbox.tests.connection.Work.Action;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Whatever a call does to its connection, the tables are equal with and without batches. */
 abstract class ConnectionContract {
@@ -63,21 +64,45 @@ abstract class ConnectionContract {
         assertEqual(Action.CLOSE);
     }
 
+    /** On PostgreSQL, a business transaction waits for the counter of an aggregate for which the batch has fired an event. */
     @Test
     void aCallThatWritesAfterItsBatchHasTimedOutHasOneEffect() throws Exception {
         String aggregate = appendWhenWarm(Steps.HANGING, Action.HANG);
         try {
-            // Only on PostgreSQL can its predecessors go on meanwhile.
-            eventually()
-                    .until(() -> TestDatabase.isPostgreSql()
-                            ? tables(aggregate).contains("2 after")
-                            : work.sharedATransaction(aggregate + 2, aggregate + 3));
+            eventually().until(() -> work.wasInterrupted(aggregate + 3));
+            if (TestDatabase.isPostgreSql()) {
+                transaction.begin();
+                outbox.append(OutboxMessage.about("step", aggregate + 1)
+                        .channel("fired")
+                        .type("fired")
+                        .json("{\"step\": \"other\"}")
+                        .build());
+                transaction.commit();
+                eventually().until(() -> tables(aggregate).contains("2 after"));
+            }
         } finally {
-            work.endHang();
+            work.endHang(aggregate + 3);
         }
 
         assertThat(drain(aggregate)).isEqualTo(everyEffectOnce());
         assertThat(work.sharedATransaction(aggregate + 2, aggregate + 3)).isTrue();
+    }
+
+    /** MySQL refuses the commit within XA. The outbox would roll the batch back a second after the interrupt. */
+    @Test
+    @EnabledIf("org.eeoutbox.tests.TestDatabase#isPostgreSql")
+    void aBatchThatNobodyWaitsForIsLeftToItsHangingCall() throws Exception {
+        String aggregate = appendWhenWarm(Steps.HANGING_AND_COMMITTING, Action.HANG_AND_COMMIT);
+        try {
+            eventually().until(() -> work.wasInterrupted(aggregate + 3));
+            eventually()
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> tables(aggregate).isEmpty());
+        } finally {
+            work.endHang(aggregate + 3);
+        }
+
+        assertThat(drain(aggregate)).isEqualTo(everyEffectOnce());
     }
 
     void assertASlowCallThatHasCommittedKeepsItsLaterWrites() throws Exception {

@@ -16,6 +16,7 @@ public class Steps {
     static final String SINGLE = "single";
     static final String BATCHED = "batched";
     static final String HANGING = "hanging";
+    static final String HANGING_AND_COMMITTING = "hanging-and-committing";
     static final String SLOW = "slow";
     static final String WITHOUT_INBOX = "without-inbox";
 
@@ -103,6 +104,12 @@ public class Steps {
     @Incoming(HANGING)
     @Idempotent("HANG")
     public void hang(@ConsumedEvent(type = "HANG") Step step) throws Exception {
+        work.run(step);
+    }
+
+    @Incoming(HANGING_AND_COMMITTING)
+    @Idempotent("HANG_AND_COMMIT")
+    public void hangAndCommit(@ConsumedEvent(type = "HANG_AND_COMMIT") Step step) throws Exception {
         work.run(step);
     }
 

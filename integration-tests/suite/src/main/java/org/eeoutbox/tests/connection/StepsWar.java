@@ -32,13 +32,19 @@ final class StepsWar {
                 .classes(Steps.class, Work.class, ConnectionContract.class)
                 .unit(dataSource)
                 .config("outbox.schema", "create");
-        List<String> channels = List.of(Steps.SINGLE, Steps.BATCHED, Steps.HANGING, Steps.SLOW, Steps.WITHOUT_INBOX);
+        List<String> channels = List.of(
+                Steps.SINGLE,
+                Steps.BATCHED,
+                Steps.HANGING,
+                Steps.HANGING_AND_COMMITTING,
+                Steps.SLOW,
+                Steps.WITHOUT_INBOX);
         for (String channel : channels) {
             war.config("outbox.consumer." + channel + ".attempts.max", "2")
                     .config("outbox.consumer." + channel + ".attempts.min-delay", "10ms")
                     .config("outbox.channel." + channel + ".on-quarantine", "skip");
         }
-        for (String channel : List.of(Steps.BATCHED, Steps.HANGING, Steps.SLOW)) {
+        for (String channel : List.of(Steps.BATCHED, Steps.HANGING, Steps.HANGING_AND_COMMITTING, Steps.SLOW)) {
             war.config("outbox.consumer." + channel + ".batch-size", "50")
                     .config("outbox.consumer." + channel + ".slow-after", channel.equals(Steps.BATCHED) ? "1h" : "4s");
         }

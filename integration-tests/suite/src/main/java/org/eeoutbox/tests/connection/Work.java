@@ -41,7 +41,8 @@ public class Work {
         /** Commits, and returns when it is interrupted. */
         SLOW_PROCEDURE,
         /** Ignores interrupts until {@link Work#endHang}. */
-        HANG
+        HANG,
+        HANG_AND_COMMIT
     }
 
     public record Step(String id, Action action) {}
@@ -53,7 +54,8 @@ public class Work {
 
     private final Set<String> thrown = ConcurrentHashMap.newKeySet();
     private final Map<String, Object> firstTransactions = new ConcurrentHashMap<>();
-    private final CountDownLatch hang = new CountDownLatch(1);
+    private final Map<String, CountDownLatch> hangs = new ConcurrentHashMap<>();
+    private final Set<String> interrupted = ConcurrentHashMap.newKeySet();
 
     @Resource(lookup = "java:comp/env/jdbc/outbox-test")
     DataSource dataSource;
@@ -67,8 +69,16 @@ public class Work {
     @Inject
     Event<Notice> notice;
 
-    public void endHang() {
-        hang.countDown();
+    public void endHang(String step) {
+        hang(step).countDown();
+    }
+
+    public boolean wasInterrupted(String step) {
+        return interrupted.contains(step);
+    }
+
+    private CountDownLatch hang(String step) {
+        return hangs.computeIfAbsent(step, any -> new CountDownLatch(1));
     }
 
     /** Whether the first calls of two events were in one batch. */
@@ -126,9 +136,12 @@ public class Work {
                 sql.execute("COMMIT");
                 awaitInterrupt(new CountDownLatch(1));
             }
-            case HANG -> {
-                while (awaitInterrupt(hang)) {
-                    // A socket read ignores it too.
+            case HANG, HANG_AND_COMMIT -> {
+                while (awaitInterrupt(hang(step.id()))) {
+                    interrupted.add(step.id());
+                }
+                if (step.action() == Action.HANG_AND_COMMIT) {
+                    sql.execute("COMMIT");
                 }
             }
         }

@@ -2,6 +2,8 @@ package org.eeoutbox.tests.inbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.tests.inbox.Bookkeeping.Ending;
 import org.junit.jupiter.api.Test;
@@ -58,13 +60,21 @@ interface BatchContract extends InboxFixture {
         assertFailsAlone("requires-new");
     }
 
-    /** The hanging call writes only after its batch was rolled back, which must not commit either. Other databases wait for it. */
+    /** The hanging call writes only after its batch was rolled back, which must not commit either. */
     @Test
     @EnabledIf(CaughtErrorContract.POSTGRESQL)
-    default void aCallThatIgnoresTheInterruptDoesNotHoldItsNeighbours() throws Exception {
+    default void aCallThatIgnoresTheInterruptHoldsNeitherAWaitingTransactionNorThenItsNeighbours() throws Exception {
         Deposits deposits = new Deposits(this, "slow", Ending.HANG);
         try {
             deposits.commitBacklog();
+            books().awaitHang();
+            transaction().begin();
+            try (Connection connection = dataSource().getConnection();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("LOCK TABLE outbox_inbox IN SHARE MODE");
+            } finally {
+                transaction().commit();
+            }
             deposits.awaitNeighbours();
         } finally {
             books().endHang();

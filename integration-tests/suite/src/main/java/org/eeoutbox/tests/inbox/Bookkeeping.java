@@ -10,6 +10,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
@@ -54,6 +55,7 @@ public final class Bookkeeping {
     @ApplicationScoped
     public static class Books {
 
+        private final CompletableFuture<Void> hangBegun = new CompletableFuture<>();
         private final CompletableFuture<Void> hangEnded = new CompletableFuture<>();
 
         @PersistenceContext
@@ -65,12 +67,17 @@ public final class Bookkeeping {
         @Resource
         TransactionSynchronizationRegistry registry;
 
+        public void awaitHang() throws Exception {
+            hangBegun.get(90, TimeUnit.SECONDS);
+        }
+
         public void endHang() {
             hangEnded.complete(null);
         }
 
         public void book(Deposit deposit) {
             if (deposit.ending() == Ending.HANG) {
+                hangBegun.complete(null);
                 hangEnded.join();
                 Thread.interrupted();
             }

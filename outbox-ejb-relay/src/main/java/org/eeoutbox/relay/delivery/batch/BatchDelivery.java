@@ -179,7 +179,9 @@ public final class BatchDelivery implements Batcher {
                             batch.size(),
                             channel.name(),
                             consumer,
-                            FailureText.classes(RedactedException.original(cause))));
+                            batch.isWithdrawn()
+                                    ? "it was too slow, or one of its events was withdrawn"
+                                    : FailureText.classes(RedactedException.original(cause))));
         }
     }
 }

@@ -136,6 +136,12 @@ final class Run {
         }
     }
 
+    /** Its batch was not rolled back, so the call gets another second. */
+    void abortLater(long now) {
+        aborting = false;
+        interruptedAt = now;
+    }
+
     /** Whether the call has not returned a second after its interrupt, which a blocking socket read ignores. */
     boolean ignoresInterrupt(long now) {
         return call != null && interrupted && !abandoned && now - interruptedAt >= ABANDON_NANOS;

@@ -370,8 +370,8 @@ public final class Scheduler {
     }
 
     /**
-     * The same for the jobs of a batch. They would only wait for its locks, so a new thread releases those first. If that cannot
-     * be done, the jobs stay with the batch.
+     * The same for the jobs of a batch. They would only wait for its locks, so a new thread releases those first. While that
+     * is not done, the jobs stay with the batch, and it is tried again every second.
      */
     void abort(Run run, Group group) {
         if (run.aborting) {
@@ -387,9 +387,8 @@ public final class Scheduler {
         };
         try {
             threads.aside(() -> {
-                        if (releaseLocks.getAsBoolean()) {
-                            locked(releaseJobs);
-                        }
+                        boolean released = releaseLocks.getAsBoolean();
+                        locked(released ? releaseJobs : () -> run.abortLater(clock.getAsLong()));
                     })
                     .start();
             run.aborting = true;

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
@@ -60,8 +60,12 @@ public final class H2Dialect implements Dialect {
 
     /** The connection stays out of auto-commit. Only later DDL would commit, which is acceptable for development. */
     @Override
-    public Optional<String> rollbackFromOutside() {
-        return Optional.of("ROLLBACK");
+    public boolean rollBackFromOutside(Sql sql, BooleanSupplier mark) throws SQLException {
+        if (!mark.getAsBoolean()) {
+            return false;
+        }
+        sql.execute("ROLLBACK");
+        return true;
     }
 
     /** H2 keeps it for the connection. Its own lock timeout is short. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -196,10 +197,18 @@ public final class PostgreSqlDialect implements Dialect {
         return later -> later.number("SELECT txid_current_if_assigned()").equals(id);
     }
 
-    /** After a plain ROLLBACK, pgjdbc 42.7.13 and later would commit each statement of an XA branch by itself. */
+    /**
+     * Only if another session waits for the transaction. That may be the call's own, through REQUIRES_NEW, and would then wait for
+     * ever. After a plain ROLLBACK, pgjdbc 42.7.13 and later would commit each statement of an XA branch by itself.
+     */
     @Override
-    public Optional<String> rollbackFromOutside() {
-        return Optional.of("ROLLBACK AND CHAIN; SET TRANSACTION READ ONLY");
+    public boolean rollBackFromOutside(Sql sql, BooleanSupplier mark) throws SQLException {
+        String waiters = "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
+        if (!sql.exists(waiters) || !mark.getAsBoolean()) {
+            return false;
+        }
+        sql.execute("ROLLBACK AND CHAIN; SET TRANSACTION READ ONLY");
+        return true;
     }
 
     @Override
