@@ -173,6 +173,15 @@ public class BatchesTest {
     }
 
     @Test
+    void onlyTheSingleCallIsToldThatItIsTheLast() {
+        SCRIPTS.put("asks2", BatchesTest::fail);
+
+        deliver("payments", "asks1 asks2");
+
+        assertThat(CALLS).filteredOn(call -> call.endsWith("last")).containsExactly("not last", "last");
+    }
+
+    @Test
     void neitherTheDeadlockOfABatchNorThatOfItsVictimCountsAnAttempt() {
         AtomicInteger deadlocks = new AtomicInteger(2);
         SCRIPTS.put("a2", books -> {

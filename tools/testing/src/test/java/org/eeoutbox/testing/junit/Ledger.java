@@ -1,5 +1,6 @@
 package org.eeoutbox.testing.junit;
 
+import org.eeoutbox.EventMetadata;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.RequestScoped;
@@ -142,7 +143,10 @@ public final class Ledger {
         @Incoming("payments")
         @Idempotent("billing")
         @Filtered
-        public void paid(Paid event) throws Exception {
+        public void paid(Paid event, EventMetadata metadata) throws Exception {
+            if (event.name().equals("asks2")) {
+                CALLS.add(metadata.isLastAttempt() ? "last" : "not last");
+            }
             books.book(event.name());
         }
 
