@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.protobuf</automatic.module.name>
   </properties>
 
-  <!-- The tests are in integration-tests/formats, which generates classes. -->
+  <!-- The tests are in integration-tests/brokers/formats, which generates classes. -->
   <dependencies>
     <dependency>
       <groupId>org.eeoutbox</groupId>

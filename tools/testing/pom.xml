@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.testing.junit</automatic.module.name>
     <agroal.version>2.8</agroal.version>
     <javadoc.lint>all</javadoc.lint>
-    <it.smoke>*IT, !WrongStoreIT</it.smoke>
+    <it.smoke>*IT</it.smoke>
   </properties>
 
   <dependencyManagement>
@@ -210,13 +210,6 @@
               <version>${project.version}</version>
             </dependency>
           </newVersions>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>

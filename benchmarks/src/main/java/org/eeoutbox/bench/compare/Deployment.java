@@ -21,7 +21,7 @@ final class Deployment {
     static final String LOCAL_WITHOUT = "quickstart without the outbox";
     static final String SECONDS = "deployed within, s";
 
-    private static final String QUICKSTART = "integration-tests/quickstart-local/target";
+    private static final String QUICKSTART = "integration-tests/servers/quickstart-local/target";
     private static final Duration BOOT = Duration.ofMinutes(5);
 
     private final Lab lab;

@@ -32,7 +32,7 @@ final class KafkaQuickstart {
 
     /** Starts a server for each figure, in alternating order. */
     String measure(int rounds) throws IOException, InterruptedException {
-        Path tests = lab.site().peers().resolveSibling("integration-tests");
+        Path tests = lab.site().peers().resolveSibling("integration-tests/servers");
         Path withSmallRye = tests.resolve("quickstart/target/shop.war");
         Path directory = lab.site().directory();
         War old = War.copy(withSmallRye, directory.resolve("smallrye"));

@@ -22,7 +22,7 @@ final class OrdinaryApplication implements AutoCloseable {
     private static final Path CLASSES = Path.of("benchmarks/app/target/bench-ordinary.war");
 
     /** A checkout's application with outbox-starter-local. */
-    private static final String STARTER = "integration-tests/quickstart-local/target/shop.war";
+    private static final String STARTER = "integration-tests/servers/quickstart-local/target/shop.war";
 
     private static final Duration SETTLE = Duration.ofMinutes(1);
 

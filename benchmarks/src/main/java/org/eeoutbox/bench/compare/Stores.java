@@ -48,7 +48,7 @@ final class Stores implements Callable<Integer> {
         long start = System.nanoTime();
         Size size = quick ? QUICK : FULL;
         Path directory = Path.of("benchmarks/target/run").toAbsolutePath();
-        Path war = Path.of("integration-tests/stores-app/target/stores.war");
+        Path war = Path.of("integration-tests/faults/stores-app/target/stores.war");
         Run.say("Starting the servers and creating " + size.many() + " databases");
         try (Postgres postgres = Postgres.builder()
                         .config("max_connections", "1000")

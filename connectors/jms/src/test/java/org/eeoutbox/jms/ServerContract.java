@@ -33,8 +33,8 @@ import shop.Effect;
 abstract class ServerContract {
     static final List<String> QUEUES = List.of("orders", "stored", "parcels", "jobs");
     static final Path RESOURCES = Path.of("src/test/resources/shop");
-    static final Path QUICKSTART = Path.of("../../integration-tests/quickstart/target/shop.war");
-    static final Path LOCAL_STARTER = Path.of("../../integration-tests/quickstart-local/target/shop.war");
+    static final Path QUICKSTART = Path.of("../../integration-tests/servers/quickstart/target/shop.war");
+    static final Path LOCAL_STARTER = Path.of("../../integration-tests/servers/quickstart-local/target/shop.war");
 
     private ServerProcess server;
 

@@ -22,7 +22,7 @@ final class Cluster implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-    private static final Path STARTER = Path.of("../../integration-tests/quickstart-local/target/shop.war");
+    private static final Path STARTER = Path.of("../../integration-tests/servers/quickstart-local/target/shop.war");
 
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">

@@ -1,0 +1,50 @@
+package org.eeoutbox.tests.debezium;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.eeoutbox.lab.Postgres;
+
+/** The samples of docs/debezium.md, so that tests run what users copy. */
+final class Manual {
+
+    private record Request(String name, Map<String, String> config) {}
+
+    private Manual() {}
+
+    /** The connector's configuration, with only the database's address and credentials replaced. */
+    static Map<String, String> connector(Postgres postgres) {
+        try {
+            Request request = new ObjectMapper().readValue(firstBlock("json"), Request.class);
+            Map<String, String> config = new HashMap<>(request.config());
+            config.put("name", request.name());
+            config.putAll(database(postgres));
+            return config;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Map<String, String> database(Postgres postgres) {
+        return Map.of(
+                "database.hostname", "127.0.0.1",
+                "database.port", Integer.toString(postgres.port()),
+                "database.user", postgres.user(),
+                "database.password", postgres.password(),
+                "database.dbname", "postgres");
+    }
+
+    static String firstBlock(String language) {
+        try {
+            String page = Files.readString(Path.of("../../../docs/debezium.md"));
+            int start = page.indexOf('\n', page.indexOf("```" + language));
+            return page.substring(start, page.indexOf("```", start)).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package org.eeoutbox.tests.reprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.tests.reprocess.Shop.Placed;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** A session holds an event's inbox key and does nothing more, as the backend of a silently lost connection does. */
+@NullMarked
+class SilentConnectionIT extends Deployed {
+
+    private final Postgres server = Postgres.builder().fsync(false).start();
+
+    @Override
+    DatabaseServer startServer() {
+        return server;
+    }
+
+    @Override
+    String urlParameters() {
+        return "&socketTimeout=4";
+    }
+
+    @Test
+    void theStatusNamesTheEventWhichTakesEffectOnceWhenTheSessionEnds() throws SQLException {
+        deploy(Source.LOCAL, "retry");
+        stopNodes();
+        commit(new Placed("held", 1));
+        UUID id = find(EventState.PENDING, "orders").get(0).id();
+        database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '150' SECOND");
+        assertThat(status().reason()).contains(id.toString());
+
+        try (Connection silent = server.dataSource().getConnection()) {
+            silent.setAutoCommit(false);
+            Sql.verbatim(silent)
+                    .update("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', ?)", id.toString());
+            startNode();
+
+            // The relay sets the event aside once it sees that others succeed.
+            eventually(() -> {
+                commit(new Placed(UUID.randomUUID().toString(), 2));
+                return status().state() == ChannelStatus.State.DEGRADED
+                        && status().reason().contains(id.toString());
+            });
+            assertThat(database.strings("SELECT pid FROM pg_stat_activity WHERE wait_event = 'transactionid'"
+                            + " AND query LIKE '%outbox_inbox%'"))
+                    .hasSizeLessThanOrEqualTo(1);
+        }
+
+        assertThat(newEffects()).containsOnlyOnce("billing 1");
+        assertThat(status().state()).isEqualTo(ChannelStatus.State.OK);
+    }
+
+    private ChannelStatus status() {
+        return new OperationsDatabase(database.operator, database.schema)
+                .inspectAs("olga").overview().channels().stream()
+                        .filter(channel -> channel.name().equals("orders"))
+                        .findFirst()
+                        .orElseThrow();
+    }
+}

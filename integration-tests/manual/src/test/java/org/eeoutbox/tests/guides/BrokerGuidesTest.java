@@ -1,0 +1,153 @@
+package org.eeoutbox.tests.guides;
+
+import static java.math.BigDecimal.TEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Deploys a publishing and a consuming service with the keys of each broker's guide. The kit has no connector, so
+ * {@code BrokerPagesTest} gives the same keys to the connectors' bindings.
+ */
+class BrokerGuidesTest {
+    private static final String STRICT = "outbox.messaging.strict=true\n";
+    private static final String BROKER = "A connector logs this, and needs its broker.";
+    private static final String SERVER = "A server's own setting.";
+
+    @RegisterExtension
+    static final Guide KAFKA = new Guide("brokers/kafka.md")
+            .notRun("orders.acks", "BrokerPagesTest compares it.")
+            .notRun("OUTBOX-211", BROKER)
+            .notRun("<logging ", "KafkaLogIT starts Open Liberty with it.")
+            .notRun("kafka.level", SERVER)
+            .notRun("/subsystem=logging", SERVER);
+
+    @RegisterExtension
+    static final Guide CONSUMING = new Guide("brokers/kafka-consuming.md")
+            .notRun("OUTBOX-520", BROKER)
+            .notRun("OUTBOX-521", BROKER)
+            .notRun("OUTBOX-530", BROKER);
+
+    @RegisterExtension
+    static final Guide SECURITY = new Guide("brokers/kafka-security.md");
+
+    @RegisterExtension
+    static final Guide JMS =
+            new Guide("brokers/jms.md").notRun("OUTBOX-501", BROKER).notRun("OUTBOX-502", BROKER);
+
+    @RegisterExtension
+    static final Guide RABBIT =
+            new Guide("brokers/rabbitmq.md").notRun("OUTBOX-510", BROKER).notRun("OUTBOX-513", BROKER);
+
+    @RegisterExtension
+    static final Guide AMQP = new Guide("brokers/amqp.md");
+
+    @Test
+    void kafka() throws Exception {
+        assertPublishes(KAFKA.properties("connector") + KAFKA.properties("topic"));
+        assertConsumes(CONSUMING.properties("orders.connector")
+                + CONSUMING.properties("group.id")
+                + CONSUMING.properties("failure-strategy"));
+    }
+
+    @Test
+    void aViewInMemoryNeedsNoInbox() throws Exception {
+        try (Application shop = new Project()
+                .java("public record Price(String product, BigDecimal amount) {}")
+                .java("""
+                        @ApplicationScoped public class Prices {
+                            @Incoming("prices") public void on(Price price) { System.out.println(price); }
+                        }""")
+                .properties(STRICT + CONSUMING.properties("prices"))
+                .deploy()) {
+            shop.outbox().receive("prices", "price.changed", "{\"product\":\"tea\",\"amount\":10}");
+
+            shop.assertPrinted("Price[product=tea, amount=10]");
+        }
+    }
+
+    @Test
+    void securedKafka() throws Exception {
+        for (String login : List.of("SCRAM-SHA-512", "PKCS12", "OAUTHBEARER")) {
+            assertPublishes(SECURITY.properties("connector")
+                    + SECURITY.properties(login)
+                    + "KAFKA_KEYSTORE_PASSWORD=secret\nKAFKA_CLIENT_SECRET=secret");
+        }
+    }
+
+    @Test
+    void theAllowedUrlIsTheTokenEndpointAndThePropertyThatTheServersAreStartedWith() {
+        String[] option = SECURITY.block("sh", "-D").strip().substring(2).split("=", 2);
+
+        assertThat(SECURITY.properties("OAUTHBEARER")).contains("token.endpoint.url=" + option[1] + "\n");
+        assertThat(Guide.read(
+                        "integration-tests/brokers/production/src/test/java/org/eeoutbox/tests/production/SecuredKafka.java"))
+                .contains('"' + option[0] + '"');
+    }
+
+    @Test
+    void jms() throws Exception {
+        assertPublishes(JMS.properties("outgoing.orders.connector") + JMS.properties("message-type"));
+        assertConsumes(JMS.properties("incoming") + JMS.properties("concurrency"));
+    }
+
+    @Test
+    void theQueueIsCreatedAsInTheTestsOnWildFly() {
+        assertThat(Guide.read(
+                        "integration-tests/servers/enterprise/src/test/java/org/eeoutbox/tests/enterprise/WildFlyServer.java"))
+                .contains(JMS.block("text", "jms-queue").lines().toList().get(1));
+    }
+
+    @Test
+    void rabbitMq() throws Exception {
+        assertPublishes(RABBIT.properties("outgoing.orders.connector") + RABBIT.properties("routing-key="));
+        assertConsumes(RABBIT.properties("incoming.orders.connector")
+                + RABBIT.properties("routing-keys")
+                + RABBIT.properties("concurrency"));
+    }
+
+    @Test
+    void amqp() throws Exception {
+        assertPublishes(AMQP.properties("outgoing.orders.connector") + AMQP.properties("duplicate-detection"));
+        assertConsumes(AMQP.properties("incoming"));
+    }
+
+    @Test
+    void theAmqpConnectorIsDeclaredAsInTheTestsOnPayara() {
+        String dependency = AMQP.block("xml", "<dependency>");
+        String version = dependency.replaceFirst("(?s).*<version>(.*)</version>.*", "$1");
+
+        assertThat(Guide.read("pom.xml")).contains("<smallrye-messaging.version>" + version + "<");
+        assertThat(Guide.read("integration-tests/servers/suite/pom.xml")
+                        .replace("${smallrye-messaging.version}", version)
+                        .replace("<scope>runtime</scope>", ""))
+                .containsIgnoringWhitespaces(dependency);
+    }
+
+    /** Without a consumer, the deployment fails unless the keys give the channel a connector. */
+    private static void assertPublishes(String settings) throws Exception {
+        try (Application shop =
+                new Project().without("Billing").properties(STRICT + settings).deploy()) {
+            shop.call("Orders", "place", TEN);
+            shop.outbox().relay();
+
+            assertThat(shop.outbox().published())
+                    .extracting(message -> message.channel().orElseThrow())
+                    .containsExactly("orders");
+        }
+    }
+
+    private static void assertConsumes(String settings) throws Exception {
+        try (Application billing = new Project()
+                .without("Orders")
+                .java("public record OrderPlaced(UUID orderId, BigDecimal total) {}")
+                .properties(STRICT + settings)
+                .deploy()) {
+            billing.outbox().receive("orders", "order.placed", "{\"total\":10}");
+
+            billing.assertRows("SELECT total FROM invoice", "10.00");
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.eeoutbox.tests.releases;
+
+import org.eeoutbox.tests.quickstart.GettingStarted;
+import org.eeoutbox.tests.quickstart.Server;
+import org.eeoutbox.tests.quickstart.ShopClient;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.Map;
+import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.War;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The examples as each release compiled and configured them, with today's jars. */
+class ReleasedWarIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92"})
+    void anOrderIsPublishedAndBilled(String release) throws Exception {
+        try (Postgres postgres = Postgres.start();
+                KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
+            kafka.createTopic("orders", 3);
+            kafka.createTopic("invoices", 3);
+            try (PayaraMicro orders = start(release, "orders", postgres, kafka)) {
+                orders.awaitReady(orders.uri().resolve("api/application.wadl"), ShopClient.TIMEOUT);
+                new ShopClient(orders.uri().resolve("api/"))
+                        .post("orders", "application/json", "{\"customer\":\"ada\",\"total\":19.99}");
+
+                try (PayaraMicro billing = start(release, "billing", postgres, kafka)) {
+                    ShopClient invoices = new ShopClient(billing.uri().resolve("api/customers/ada/"));
+                    billing.awaitReady(invoices.api().resolve("invoices"), ShopClient.TIMEOUT);
+                    await().atMost(ShopClient.TIMEOUT)
+                            .untilAsserted(
+                                    () -> assertThat(invoices.get("invoices")).containsOnlyOnce("19.99"));
+                }
+            }
+        }
+    }
+
+    /** The later releases have the same classes and configuration. */
+    @Test
+    void theQuickstartDeliversToItsTypedConsumer() throws Exception {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b8c7fb19/shop.war"), directory)
+                .withLibrariesOf(GettingStarted.WAR, jar -> true);
+        try (PayaraMicro server = PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve("shop"))
+                .deploy(war.path(), "/shop")
+                .start()) {
+            ShopClient shop = ShopClient.of(server);
+            shop.post("orders", "application/x-www-form-urlencoded", "total=19.99");
+            await().atMost(ShopClient.TIMEOUT)
+                    .untilAsserted(() -> assertThat(shop.get("orders/invoices")).containsOnlyOnce("19.99"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"281f6ca3", "b5f81a92"})
+    void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/tenants.war"), directory)
+                .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
+        Server.WILDFLY.run(war.path(), directory, (server, log) -> {
+            URI orders = server.resolve("tenants/api/orders");
+            Map<String, Integer> totals = Map.of("acme", 10, "globex", 20);
+            for (String tenant : totals.keySet()) {
+                send(
+                        tenant,
+                        HttpRequest.newBuilder(orders)
+                                .header("Content-Type", "application/x-www-form-urlencoded")
+                                .POST(HttpRequest.BodyPublishers.ofString("id=42&total=" + totals.get(tenant))));
+            }
+            totals.forEach((tenant, total) -> await().atMost(ShopClient.TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(send(tenant, HttpRequest.newBuilder(orders.resolve("orders/invoices"))))
+                                    .containsOnlyOnce("\"total\"")
+                                    .contains("\"total\":" + total)));
+        });
+    }
+
+    private static String send(String tenant, HttpRequest.Builder request) throws IOException, InterruptedException {
+        return ShopClient.send(request.header("Tenant", tenant));
+    }
+
+    private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
+        // The fifth release has not changed billing.
+        String recorded = release.equals("b5f81a92") && name.equals("billing") ? "281f6ca3" : release;
+        War war = War.copy(
+                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + recorded + "/" + name + ".war"), directory);
+        switch (release) {
+            // Its poms know no starter, and so get nothing that only the starter adds.
+            case "b4be424" ->
+                war.withLibrariesOf(
+                        GettingStarted.WAR, jar -> !jar.matches("(outbox-starter|outbox-kafka|opentelemetry).*"));
+            case "b98b54c4" -> war.withLibrariesOf(GettingStarted.WAR, jar -> true);
+            default ->
+                war.withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
+                        .withLibrariesOf(
+                                GettingStarted.WAR,
+                                jar -> jar.matches("(outbox-kafka|kafka-clients|slf4j|lz4|snappy|zstd).*"));
+        }
+        return PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve(name))
+                .library(postgres.product().driverJar())
+                .jdbcResource(JdbcResource.of("jdbc/" + name, postgres))
+                .systemProperty("outbox.schema", "create")
+                .systemProperty("mp.messaging.connector.smallrye-kafka.bootstrap.servers", kafka.bootstrapServers())
+                .systemProperty("kafka.bootstrap.servers", kafka.bootstrapServers())
+                .deploy(war.path(), "/")
+                .start();
+    }
+}

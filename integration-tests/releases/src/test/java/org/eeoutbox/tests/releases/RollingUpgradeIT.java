@@ -1,0 +1,28 @@
+package org.eeoutbox.tests.releases;
+
+import org.junit.jupiter.api.Nested;
+
+/** Runs {@link RollingUpgrade} for each release in compatibility/jars. */
+class RollingUpgradeIT {
+
+    @Nested
+    class FromTheThirdRelease extends RollingUpgrade {
+        FromTheThirdRelease() {
+            super("b98b54c4", 4);
+        }
+    }
+
+    @Nested
+    class FromTheFourthRelease extends RollingUpgrade {
+        FromTheFourthRelease() {
+            super("281f6ca3", 5);
+        }
+    }
+
+    @Nested
+    class FromTheFifthRelease extends RollingUpgrade {
+        FromTheFifthRelease() {
+            super("b5f81a92", 6);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package org.eeoutbox.tests.quickstart;
+
+import org.eeoutbox.lab.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The samples of docs/getting-started.md. */
+public final class GettingStarted {
+    public static final Path CHECKOUT = Checkout.root();
+    public static final Path QUICKSTART = CHECKOUT.resolve("examples/quickstart");
+    public static final String CONFIG = "META-INF/microprofile-config.properties";
+
+    /** The quickstart, built against the working tree. */
+    public static final Path LOCAL_WAR = CHECKOUT.resolve("integration-tests/servers/quickstart-local/target/shop.war");
+
+    /** The same with {@code outbox-starter-payara}. */
+    public static final Path WAR = CHECKOUT.resolve("integration-tests/servers/quickstart/target/shop.war");
+
+    private GettingStarted() {}
+
+    /** The content of each file that the page tells its reader to create, by path. */
+    public static Map<String, String> files() throws IOException {
+        return Pattern.compile("(?ms)^`([^`\\n]+)`\n\n```\\w+\n(.*?)^```")
+                .matcher(page())
+                .results()
+                .collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
+    }
+
+    /** The configuration after the page's section on Kafka. */
+    public static String kafkaConfig(String bootstrapServers) throws IOException {
+        return String.join("", blocks(page(), "properties")).replace("localhost:9092", bootstrapServers);
+    }
+
+    /** The dependency that the page's test needs. */
+    public static String testKit() throws IOException {
+        return blocks(page(), "xml").stream()
+                .filter(block -> block.contains("outbox-testing"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public static List<String> blocks(String markdown, String languages) {
+        return Pattern.compile("(?ms)^```(?:" + languages + ")\n(.*?)^```")
+                .matcher(markdown)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    public static String page() throws IOException {
+        return Files.readString(CHECKOUT.resolve("docs/getting-started.md"));
+    }
+}

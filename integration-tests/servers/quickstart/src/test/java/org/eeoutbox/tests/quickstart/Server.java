@@ -1,0 +1,98 @@
+package org.eeoutbox.tests.quickstart;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.GlassFishDomain;
+import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.OpenLiberty;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.War;
+import org.eeoutbox.lab.WildFly;
+
+/** The supported servers, with and without their own Reactive Messaging. Each runs the quickstart on H2. */
+public enum Server {
+    PAYARA_MICRO,
+    PAYARA_SERVER,
+    GLASSFISH,
+    WILDFLY,
+    WILDFLY_WITH_MESSAGING,
+    LIBERTY,
+    LIBERTY_WITH_MESSAGING;
+
+    public interface Check {
+        void accept(URI server, Path log) throws Exception;
+    }
+
+    /** Deploys an archive that serves /shop, and stops the server after the check. */
+    public void run(Path archive, Path directory, Check check) throws Exception {
+        if (this == PAYARA_MICRO) {
+            try (PayaraMicro server = PayaraMicro.builder()
+                    .quickStart()
+                    .directory(directory.resolve("server"))
+                    .deploy(archive, "/shop")
+                    .start()) {
+                ShopClient.of(server);
+                check.accept(server.uri(), server.log());
+            }
+        } else {
+            try (ServerProcess server = start(archive, directory)) {
+                check.accept(server.uri(), server.log());
+            }
+        }
+    }
+
+    /** Liberty's own connector has limits of which every typed consumer is warned. */
+    public void assertDeliversThroughKafka(URI server, Path log) throws Exception {
+        String[] warnings = this == LIBERTY_WITH_MESSAGING ? new String[] {"OUTBOX-345"} : new String[0];
+        new ShopClient(server.resolve("shop/api/")).assertDeliversWithWarnings(log, warnings);
+    }
+
+    private ServerProcess start(Path archive, Path directory) throws IOException {
+        String serverXml = Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
+        return switch (this) {
+            case PAYARA_SERVER ->
+                GlassFishDomain.payaraServer(directory).deploy(archive).start();
+            case GLASSFISH -> glassFish(archive, directory);
+            case WILDFLY -> WildFly.in(directory).deploy(archive).start();
+            case WILDFLY_WITH_MESSAGING ->
+                WildFly.in(directory)
+                        .runScript(GettingStarted.QUICKSTART.resolve("wildfly.cli"))
+                        .deploy(archive)
+                        .start();
+            case LIBERTY -> liberty(serverXml, archive, directory).start();
+            case LIBERTY_WITH_MESSAGING ->
+                liberty(serverXml, archive, directory).reactiveMessaging().start();
+            case PAYARA_MICRO -> throw new IllegalStateException("Payara Micro is not a ServerProcess.");
+        };
+    }
+
+    /** Its default data source is Derby. */
+    private static ServerProcess glassFish(Path war, Path directory) throws IOException {
+        String unit = GettingStarted.files()
+                .get("src/main/resources/META-INF/persistence.xml")
+                .replace("<mapping-file>", "<jta-data-source>jdbc/shop</jta-data-source><mapping-file>");
+        return GlassFishDomain.glassFish(directory)
+                .library(Classpath.jar("org.h2.Driver"))
+                .jdbcResource(new JdbcResource(
+                        "jdbc/shop",
+                        "org.h2.jdbcx.JdbcDataSource",
+                        Map.of("URL", "jdbc:h2:mem:shop", "user", "sa", "password", "sa"),
+                        16))
+                .deploy(War.copy(war, directory.resolve("h2"))
+                        .withResource("META-INF/persistence.xml", unit)
+                        .path())
+                .start();
+    }
+
+    private static OpenLiberty liberty(String serverXml, Path archive, Path directory) throws IOException {
+        return OpenLiberty.in(directory)
+                .serverXml(serverXml)
+                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+                .deploy(archive);
+    }
+}

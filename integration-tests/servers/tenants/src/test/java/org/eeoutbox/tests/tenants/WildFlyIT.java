@@ -1,0 +1,169 @@
+package org.eeoutbox.tests.tenants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.eeoutbox.tests.tenants.Application.await;
+import static org.eeoutbox.tests.tenants.Setup.Option.KAFKA;
+import static org.eeoutbox.tests.tenants.Setup.Option.NO_BEAN;
+import static org.eeoutbox.tests.tenants.Setup.Option.NO_DEFAULT_TENANT;
+
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import org.eeoutbox.lab.Http;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hibernate's three styles, one deployment after the other. */
+class WildFlyIT {
+    private static Server server;
+
+    @BeforeAll
+    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+        server = new WildFlyServer(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Nested
+    class ColumnLocal extends Deployed implements ColumnContract {
+        ColumnLocal() {
+            super(server, Style.COLUMN);
+        }
+    }
+
+    @Nested
+    class ColumnKafka extends Deployed implements ColumnContract, DerivingContract {
+        ColumnKafka() {
+            super(server, Style.COLUMN, KAFKA);
+        }
+    }
+
+    @Nested
+    class SchemaLocal extends Deployed implements OneStoreContract {
+        SchemaLocal() {
+            super(server, Style.SCHEMA);
+        }
+    }
+
+    @Nested
+    class SchemaKafka extends Deployed implements OneStoreContract, DerivingContract {
+        SchemaKafka() {
+            super(server, Style.SCHEMA, KAFKA);
+        }
+    }
+
+    @Nested
+    class DatabaseLocal extends Deployed implements DatabaseContract {
+        DatabaseLocal() {
+            super(server, Style.DATABASE);
+        }
+    }
+
+    @Nested
+    class DatabaseKafka extends Deployed implements DatabaseContract, KafkaContract {
+        DatabaseKafka() {
+            super(server, Style.DATABASE, KAFKA);
+        }
+    }
+
+    /** With the manual's resolver, every use of the persistence unit outside a tenant fails. */
+    @Nested
+    class WithoutDefault extends Deployed implements DatabaseContract, KafkaContract {
+        WithoutDefault() {
+            super(server, Style.DATABASE, KAFKA, NO_DEFAULT_TENANT);
+        }
+    }
+
+    @Nested
+    class WithoutBean extends Deployed {
+        WithoutBean() {
+            super(server, Style.DATABASE, NO_BEAN);
+        }
+
+        @Test
+        void theDeploymentIsWarned() throws IOException {
+            assertWarned(app());
+        }
+
+        @Test
+        void captureFailsInADatabaseWithoutARelay() {
+            app().databases().createOutbox("acme");
+
+            assertThatThrownBy(() -> app().place("acme", 42, 1)).hasMessageContainingAll("relay", "Tenants");
+
+            assertThat(app().databases().strings("acme", DatabaseContract.UNPUBLISHED))
+                    .isEmpty();
+        }
+    }
+
+    @Nested
+    class WithoutBeanOrDefault extends Deployed {
+        WithoutBeanOrDefault() {
+            super(server, Style.COLUMN, NO_BEAN, NO_DEFAULT_TENANT);
+        }
+
+        @Test
+        void theDeploymentIsWarned() throws IOException {
+            assertWarned(app());
+        }
+    }
+
+    /** The requests of its README, on the server's own database. */
+    @Nested
+    class Example {
+        @Test
+        void eachTenantSeesOnlyItsOwnInvoice() throws Exception {
+            Path war = Path.of("../../../examples/tenants/target/tenants.war");
+            server.deploy(war);
+            try {
+                assertThat(place("acme", "id=42&total=10")).isEqualTo(204);
+                assertThat(place("globex", "id=42&total=20")).isEqualTo(204);
+                assertThat(place("initech", "id=42&total=30")).isEqualTo(400);
+
+                await().untilAsserted(() -> {
+                    assertThat(invoices("acme")).containsOnlyOnce("\"total\"").contains("\"total\":10");
+                    assertThat(invoices("globex")).containsOnlyOnce("\"total\"").contains("\"total\":20");
+                });
+            } finally {
+                server.undeploy(war);
+            }
+        }
+
+        private int place(String tenant, String form) throws Exception {
+            return send(request(tenant, "orders")
+                            .header("Content-Type", "application/x-www-form-urlencoded")
+                            .POST(HttpRequest.BodyPublishers.ofString(form)))
+                    .statusCode();
+        }
+
+        private String invoices(String tenant) throws Exception {
+            return send(request(tenant, "orders/invoices")).body();
+        }
+
+        private HttpRequest.Builder request(String tenant, String path) {
+            return HttpRequest.newBuilder(server.uri().resolve("tenants/api/" + path))
+                    .header("Tenant", tenant);
+        }
+
+        private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+            return Http.client().send(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
+    }
+
+    private static void assertWarned(Application app) throws IOException {
+        assertThat(app.log())
+                .filteredOn(line -> line.contains("OUTBOX-170"))
+                .singleElement()
+                .asString()
+                .contains("WARN", "'shop' has a tenant resolver", "[billing, importing]", "org.eeoutbox.spi.Tenants");
+    }
+}

@@ -1,4 +1,0 @@
-package org.eeoutbox.testing.junit;
-
-/** A subclass that a consumer cannot find at deployment. */
-public class BarredElsewhere extends DispatchTest.App.BarredForFraud {}
