@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.jms</automatic.module.name>
     <it.smoke>ArtemisIT</it.smoke>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.kafka</automatic.module.name>
     <it.smoke>PipelineOrderIT</it.smoke>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

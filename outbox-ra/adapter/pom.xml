@@ -13,6 +13,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.ra</automatic.module.name>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

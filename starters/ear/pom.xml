@@ -14,6 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.starter.ear</automatic.module.name>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

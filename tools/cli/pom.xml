@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.cli</automatic.module.name>
     <it.smoke>RunnableJarIT, OutboxctlMySqlIT, DoctorPostgreSqlIT, RunbookIT, UpgradePagesIT</it.smoke>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
     <automatic.module.name>org.eeoutbox.console</automatic.module.name>
     <!-- What Selenium needs; the console itself does not use it. -->
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>
@@ -69,14 +70,6 @@
     <dependency>
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-lab</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The servers' tests take the starter's jars from it. -->
-      <groupId>org.eeoutbox</groupId>
-      <artifactId>outbox-tests-quickstart</artifactId>
-      <version>${project.version}</version>
-      <type>war</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -212,4 +205,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Only this tier starts servers. -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <!-- The servers' tests take the starter's jars from it. -->
+          <groupId>org.eeoutbox</groupId>
+          <artifactId>outbox-tests-quickstart</artifactId>
+          <version>${project.version}</version>
+          <type>war</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

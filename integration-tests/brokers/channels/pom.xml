@@ -16,7 +16,6 @@
     <automatic.module.name>org.eeoutbox.tests.channels</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>OutboxKafkaChannelIT</it.default>
     <it.smoke>Amqp*IT, KafkaChannelIT</it.smoke>
     <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
@@ -223,10 +222,31 @@
     <profile>
       <id>smoke</id>
       <properties>
-        <!-- A shorter run for smallrye-kafka; the default tier runs the login tests on outbox-kafka. -->
+        <!-- A shorter run for smallrye-kafka; the login tests run on outbox-kafka. -->
         <excludedGroups>slow, login</excludedGroups>
-        <kafka.old.phase>none</kafka.old.phase>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>outbox-kafka</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <includes combine.self="override"><include>OutboxKafkaChannelIT</include></includes>
+                  <excludedGroups>slow</excludedGroups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-outbox-kafka.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>named-tests</id>

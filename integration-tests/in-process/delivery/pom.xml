@@ -16,6 +16,7 @@
     <automatic.module.name>org.eeoutbox.tests.delivery</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <it.smoke>*IT, !WrongStoreIT</it.smoke>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencyManagement>

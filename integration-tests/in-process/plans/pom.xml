@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.plans</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

@@ -15,7 +15,9 @@
   <properties>
     <automatic.module.name>org.eeoutbox.simulation</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>SimulationIT, RoundTripsIT</it.default>
+    <it.default>SimulationIT</it.default>
+    <it.smoke>RoundTripsIT</it.smoke>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencyManagement>

@@ -17,7 +17,9 @@
     <arquillian-payara.version>3.1</arquillian-payara.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>CaptureIT, DeliveryIT, InboxIT</it.default>
+    <it.default>DeliveryIT</it.default>
+    <it.smoke>CaptureIT, InboxIT</it.smoke>
+    <unit.default>true</unit.default>
   </properties>
 
   <dependencies>

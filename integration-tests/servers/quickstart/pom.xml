@@ -17,7 +17,7 @@
     <automatic.module.name>org.eeoutbox.tests.quickstart</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
-    <it.default>QuickstartIT, OptionalFormatsIT, DebugInformationIT</it.default>
+    <it.smoke>QuickstartIT, OptionalFormatsIT, DebugInformationIT</it.smoke>
   </properties>
 
   <dependencies>

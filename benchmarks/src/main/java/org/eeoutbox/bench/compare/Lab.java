@@ -1,5 +1,8 @@
 package org.eeoutbox.bench.compare;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -9,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
-import org.apache.kafka.common.utils.AppInfoParser;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Postgres;
 
@@ -139,7 +142,7 @@ final class Lab implements AutoCloseable {
                 database.text("SELECT current_setting('server_version') || ', fsync ' || current_setting('fsync')"
                         + " || ', synchronous_commit ' || current_setting('synchronous_commit')"
                         + " || ', shared_buffers ' || current_setting('shared_buffers')"));
-        report.setting("Kafka", AppInfoParser.getVersion() + ", a JVM of its own, " + Topic.PARTITIONS + " partitions");
+        report.setting("Kafka", kafkaVersion() + ", a JVM of its own, " + Topic.PARTITIONS + " partitions");
         contenders.keySet().forEach(contender -> report.setting("`" + contender.name() + "`", contender.settings()));
         missing().forEach(name -> report.setting("`" + name + "`", "missing: it was not built, or did not start"));
         report.setting(
@@ -232,5 +235,15 @@ final class Lab implements AutoCloseable {
                 System.err.println("bench: " + next.getClass().getSimpleName() + " did not stop: " + e);
             }
         }
+    }
+
+    private static String kafkaVersion() {
+        Properties build = new Properties();
+        try (InputStream in = Lab.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            build.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return build.getProperty("version");
     }
 }

@@ -166,7 +166,8 @@ final class ShopWar {
     private static War base(Path path, String libraries, String config) throws IOException {
         War war = War.create(path)
                 .withLibrariesOf(
-                        Path.of("../../integration-tests/servers/quickstart/target/shop.war"), jar -> jar.matches(libraries))
+                        Path.of("../../integration-tests/servers/quickstart/target/shop.war"),
+                        jar -> jar.matches(libraries))
                 .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\n" + config)
                 .withResource("META-INF/persistence.xml", """
                         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">

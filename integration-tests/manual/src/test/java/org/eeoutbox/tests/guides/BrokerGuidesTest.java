@@ -82,8 +82,9 @@ class BrokerGuidesTest {
         String[] option = SECURITY.block("sh", "-D").strip().substring(2).split("=", 2);
 
         assertThat(SECURITY.properties("OAUTHBEARER")).contains("token.endpoint.url=" + option[1] + "\n");
-        assertThat(Guide.read(
-                        "integration-tests/brokers/production/src/test/java/org/eeoutbox/tests/production/SecuredKafka.java"))
+        assertThat(
+                        Guide.read(
+                                "integration-tests/brokers/production/src/test/java/org/eeoutbox/tests/production/SecuredKafka.java"))
                 .contains('"' + option[0] + '"');
     }
 
@@ -95,8 +96,9 @@ class BrokerGuidesTest {
 
     @Test
     void theQueueIsCreatedAsInTheTestsOnWildFly() {
-        assertThat(Guide.read(
-                        "integration-tests/servers/enterprise/src/test/java/org/eeoutbox/tests/enterprise/WildFlyServer.java"))
+        assertThat(
+                        Guide.read(
+                                "integration-tests/servers/enterprise/src/test/java/org/eeoutbox/tests/enterprise/WildFlyServer.java"))
                 .contains(JMS.block("text", "jms-queue").lines().toList().get(1));
     }
 

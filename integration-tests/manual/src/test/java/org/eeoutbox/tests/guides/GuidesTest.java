@@ -37,8 +37,7 @@ class GuidesTest {
 
     @Test
     void theReadmeHasAtMost800Words() throws IOException {
-        assertThat(words(Files.readString(Guide.CHECKOUT.resolve("README.md"))))
-                .isLessThanOrEqualTo(800);
+        assertThat(words(Files.readString(Guide.CHECKOUT.resolve("README.md")))).isLessThanOrEqualTo(800);
     }
 
     @ParameterizedTest

@@ -30,7 +30,7 @@ class LayoutTest {
     /** Otherwise a module cannot be built alone after {@code mvn install}. */
     @Test
     void everyModuleThatAnotherNeedsIsInstalled() throws IOException {
-        List<String> poms = poms(Guide.CHECKOUT);
+        List<String> poms = poms(Guide.CHECKOUT.resolve("pom.xml"));
         List<String> notInstalled = poms.stream()
                 .filter(pom -> pom.contains("<maven.install.skip>true"))
                 .flatMap(pom -> pom.lines().filter(line -> line.startsWith("  <artifactId>")))
@@ -41,12 +41,13 @@ class LayoutTest {
                 .noneMatch(module -> poms.stream().anyMatch(pom -> pom.contains("    " + module)));
     }
 
-    private static List<String> poms(Path module) throws IOException {
-        String pom = Files.readString(module.resolve("pom.xml"));
+    private static List<String> poms(Path file) throws IOException {
+        String pom = Files.readString(file);
         List<String> poms = new ArrayList<>(List.of(pom));
         Matcher child = Pattern.compile("<module>(.*)</module>").matcher(pom);
         while (child.find()) {
-            poms.addAll(poms(module.resolve(child.group(1))));
+            Path module = file.resolveSibling(child.group(1));
+            poms.addAll(poms(Files.isDirectory(module) ? module.resolve("pom.xml") : module));
         }
         return poms;
     }

@@ -1,8 +1,5 @@
 package org.eeoutbox.tests.releases;
 
-import org.eeoutbox.tests.quickstart.GettingStarted;
-import org.eeoutbox.tests.quickstart.ShopClient;
-import org.eeoutbox.tests.quickstart.ParcelApi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -33,6 +30,9 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
+import org.eeoutbox.tests.quickstart.GettingStarted;
+import org.eeoutbox.tests.quickstart.ParcelApi;
+import org.eeoutbox.tests.quickstart.ShopClient;
 
 /**
  * Runs {@link Payments} twice on one database: with the jars of a release, and with today's. Each WAR has its own class loader,

@@ -1,8 +1,5 @@
 package org.eeoutbox.tests.releases;
 
-import org.eeoutbox.tests.quickstart.GettingStarted;
-import org.eeoutbox.tests.quickstart.Server;
-import org.eeoutbox.tests.quickstart.ShopClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +20,9 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.KafkaTopic;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.War;
+import org.eeoutbox.tests.quickstart.GettingStarted;
+import org.eeoutbox.tests.quickstart.Server;
+import org.eeoutbox.tests.quickstart.ShopClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -62,8 +62,6 @@ class PublishedArtifactsIT {
                 "-Drelease.developer.name=Example Team",
                 "-Drelease.developer.email=release@example.org",
                 "-DskipTests",
-                "-Dmaven.javadoc.skip=${maven.deploy.skip}",
-                "-Dmaven.source.skip=${maven.deploy.skip}",
                 "-DaltDeploymentRepository=files::" + deployed.toUri());
     }
 

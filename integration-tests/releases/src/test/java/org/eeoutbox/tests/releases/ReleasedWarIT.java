@@ -1,8 +1,5 @@
 package org.eeoutbox.tests.releases;
 
-import org.eeoutbox.tests.quickstart.GettingStarted;
-import org.eeoutbox.tests.quickstart.Server;
-import org.eeoutbox.tests.quickstart.ShopClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +13,9 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
+import org.eeoutbox.tests.quickstart.GettingStarted;
+import org.eeoutbox.tests.quickstart.Server;
+import org.eeoutbox.tests.quickstart.ShopClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;

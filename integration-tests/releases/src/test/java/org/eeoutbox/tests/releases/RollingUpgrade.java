@@ -1,11 +1,10 @@
 package org.eeoutbox.tests.releases;
 
-import org.eeoutbox.tests.quickstart.GettingStarted;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.eeoutbox.tests.quickstart.MixedCluster.BOTH;
-import static org.eeoutbox.tests.quickstart.MixedCluster.Node.NEW;
-import static org.eeoutbox.tests.quickstart.MixedCluster.Node.OLD;
-import static org.eeoutbox.tests.quickstart.MixedCluster.eventually;
+import static org.eeoutbox.tests.releases.MixedCluster.BOTH;
+import static org.eeoutbox.tests.releases.MixedCluster.Node.NEW;
+import static org.eeoutbox.tests.releases.MixedCluster.Node.OLD;
+import static org.eeoutbox.tests.releases.MixedCluster.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +12,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.eeoutbox.tests.quickstart.MixedCluster.Node;
+import org.eeoutbox.tests.quickstart.GettingStarted;
+import org.eeoutbox.tests.releases.MixedCluster.Node;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;

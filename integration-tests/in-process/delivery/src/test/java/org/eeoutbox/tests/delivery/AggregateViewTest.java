@@ -1,8 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
-import org.eeoutbox.testing.junit.ConsumerFailedException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -20,7 +17,6 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
@@ -36,7 +32,10 @@ import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.operations.SearchResult;
-import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.testing.junit.BrokerInput;
+import org.eeoutbox.testing.junit.ConsumerFailedException;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Incident.Placed;
 import org.eeoutbox.tests.delivery.Incident.Returned;
 import org.eeoutbox.tests.delivery.Incident.Viewed;
@@ -286,9 +285,7 @@ class AggregateViewTest {
     }
 
     private void receive(String id, String source, String order, int sequence, String item) {
-        Consumers consumers = new Consumers(
-                beans.select(ChannelExtension.class).get().dispatcher(beans), beans.select(Parking.class)::get);
-        consumers.enableParking();
+        BrokerInput consumers = new BrokerInput(beans);
         Map<String, String> attributes = new HashMap<>(Map.of("id", id, "source", source, "type", "paid"));
         attributes.putAll(Map.of("aggregatetype", "order", "subject", order, "sequence", Integer.toString(sequence)));
         byte[] payload = ("{\"item\":\"" + item + "\"}").getBytes(UTF_8);

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Ledger.SCRIPTS;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
@@ -25,6 +23,8 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Edges.Shipped;
 import org.eeoutbox.tests.delivery.Ledger.Booked;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Ledger.CALLS;
 import static org.eeoutbox.tests.delivery.Ledger.SCRIPTS;
@@ -20,6 +18,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Purchases.GiftWallet;
 import org.eeoutbox.tests.delivery.Purchases.Lamp;
 import org.eeoutbox.tests.delivery.Purchases.Purchase;

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Ledger.CALLS;
 import static org.eeoutbox.tests.delivery.Ledger.SCRIPTS;
@@ -25,6 +23,8 @@ import javax.naming.NamingException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Ledger.Account;
 import org.eeoutbox.tests.delivery.Ledger.Booked;
 import org.eeoutbox.tests.delivery.Ledger.Placed;

@@ -1,6 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
 import static org.eeoutbox.tests.delivery.Records.paid;
@@ -20,6 +19,7 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.testing.junit.OutboxTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

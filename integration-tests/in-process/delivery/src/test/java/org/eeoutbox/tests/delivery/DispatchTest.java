@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,6 +28,8 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.ManualDelivery;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

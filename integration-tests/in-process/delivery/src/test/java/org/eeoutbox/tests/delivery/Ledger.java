@@ -1,6 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.EventMetadata;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,6 +27,7 @@ import javax.naming.NamingException;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
 
@@ -30,6 +28,8 @@ import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Limits;
 import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

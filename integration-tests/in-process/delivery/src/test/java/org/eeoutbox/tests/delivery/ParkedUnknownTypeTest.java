@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
 
@@ -18,6 +16,8 @@ import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;

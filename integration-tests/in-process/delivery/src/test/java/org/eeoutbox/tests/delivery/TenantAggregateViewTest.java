@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Incident.summaries;
 
@@ -10,12 +8,13 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.OutboxInspection;
-import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.testing.junit.BrokerInput;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,9 +92,7 @@ class TenantAggregateViewTest {
     @Test
     void theSameIdOfAnotherTenantIsNoEvidence() {
         TenantShop.POISON.add("globex:fee");
-        Consumers consumers = new Consumers(
-                beans.select(ChannelExtension.class).get().dispatcher(beans), beans.select(Parking.class)::get);
-        consumers.enableParking();
+        BrokerInput consumers = new BrokerInput(beans);
         Map<String, String> attributes = Map.of("id", "17", "aggregatetype", "order");
         consumers.fromBroker("parking", TenantShop.foreign(attributes, Map.of("customer", "A"), "fee"));
         consumers.fromBroker("parking", TenantShop.foreign(attributes, Map.of("customer", "G"), "fee"));

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
 import static org.eeoutbox.tests.delivery.TenantShop.KNOWN;
@@ -44,6 +42,8 @@ import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.spi.Tenants;
 import org.eeoutbox.testing.internal.TenantDatabase;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Books;
 import org.eeoutbox.tests.delivery.TenantShop.Paid;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
@@ -15,6 +13,8 @@ import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Paid;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
 
@@ -31,6 +29,8 @@ import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.spi.broker.SendAbortedException;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Ledger.Paid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,7 +1,5 @@
 package org.eeoutbox.tests.delivery;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.delivery.Nodes.eventually;
 import static org.eeoutbox.tests.delivery.TenantShop.KNOWN;
@@ -24,6 +22,8 @@ import org.eeoutbox.jpa.operations.OperatedStore;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.internal.TenantDatabase;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Books;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

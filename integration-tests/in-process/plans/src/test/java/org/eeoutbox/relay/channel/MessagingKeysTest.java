@@ -297,7 +297,8 @@ class MessagingKeysTest {
     }
 
     static Stream<Path> examples() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(System.getProperty("outbox.tests.examples", "../../../examples")))) {
+        try (Stream<Path> files =
+                Files.walk(Path.of(System.getProperty("outbox.tests.examples", "../../../examples")))) {
             return files
                     .filter(file -> file.endsWith("src/main/resources/META-INF/microprofile-config.properties"))
                     .toList()

@@ -1,6 +1,5 @@
 package org.eeoutbox.tests.quickstart;
 
-import org.eeoutbox.lab.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.eeoutbox.lab.Checkout;
 
 /** The samples of docs/getting-started.md. */
 public final class GettingStarted {

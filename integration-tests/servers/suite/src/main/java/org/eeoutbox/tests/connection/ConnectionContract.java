@@ -155,9 +155,11 @@ abstract class ConnectionContract {
 
     private String append(String channel, Action consumer, Action action) throws Exception {
         String aggregate = UUID.randomUUID() + "-";
+        // After a rollback, a failure would have the lost events delivered again anyway.
+        boolean throwing = action != Action.ROLLBACK && action != Action.SQL_ROLLBACK;
         transaction.begin();
         for (int event = 1; event <= EVENTS; event++) {
-            Action own = event == 3 ? action : event == 5 ? Action.THROW_ONCE : Action.NONE;
+            Action own = event == 3 ? action : event == 5 && throwing ? Action.THROW_ONCE : Action.NONE;
             outbox.append(OutboxMessage.about("step", aggregate)
                     .channel(channel)
                     .type(consumer.name())

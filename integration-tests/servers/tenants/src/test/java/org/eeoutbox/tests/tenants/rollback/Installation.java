@@ -122,7 +122,8 @@ final class Installation implements AutoCloseable {
         }
         if (released) {
             for (String module : List.of("api", "jpa", "ejb-relay")) {
-                war.withLibrary(Path.of("../../../compatibility/jars", COMMITS.get(release), "outbox-" + module + ".jar"));
+                war.withLibrary(
+                        Path.of("../../../compatibility/jars", COMMITS.get(release), "outbox-" + module + ".jar"));
             }
         }
         server.deploy(war.path());

@@ -1,7 +1,5 @@
-package org.eeoutbox.tests.delivery;
+package org.eeoutbox.testing.junit;
 
-import org.eeoutbox.testing.junit.OutboxTest;
-import org.eeoutbox.testing.junit.TestOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.enterprise.context.ApplicationScoped;

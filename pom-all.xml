@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.eeoutbox</groupId>
+    <artifactId>eeoutbox-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>pom.xml</relativePath>
+  </parent>
+
+  <artifactId>eeoutbox-all</artifactId>
+  <packaging>pom</packaging>
+  <name>EE Outbox: modules beyond the default tier</name>
+  <description>The profiles all, smoke, full, lint and demo add these to the build, and so does -Dit.test.</description>
+
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <modules>
+    <module>integration-tests/brokers/channels</module>
+    <module>integration-tests/brokers/debezium</module>
+    <module>integration-tests/brokers/formats</module>
+    <module>integration-tests/brokers/production</module>
+    <module>integration-tests/faults/app</module>
+    <module>integration-tests/faults/rig</module>
+    <module>integration-tests/faults/stores-app</module>
+    <module>integration-tests/in-process/event-classes</module>
+    <module>integration-tests/in-process/reprocess</module>
+    <module>integration-tests/manual</module>
+    <module>integration-tests/releases</module>
+    <module>integration-tests/servers/enterprise</module>
+    <module>integration-tests/servers/liberty</module>
+    <module>integration-tests/servers/quickstart</module>
+    <module>integration-tests/servers/quickstart-local</module>
+    <module>integration-tests/servers/tenants</module>
+    <module>integration-tests/servers/wildfly</module>
+    <module>examples</module>
+    <module>benchmarks/app</module>
+    <module>benchmarks/peers</module>
+    <module>benchmarks/modulith</module>
+    <module>benchmarks</module>
+  </modules>
+</project>
