@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.consumer;
 
+import org.eeoutbox.internal.payload.JsonText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.Json;
@@ -40,7 +41,7 @@ final class ConnectJson {
             return Optional.of(written);
         }
         // In an array, so that the parser rejects text that follows the value.
-        try (JsonReader reader = READERS.createReader(new StringReader('[' + new String(written, UTF_8) + ']'))) {
+        try (JsonReader reader = READERS.createReader(new StringReader('[' + JsonText.of(written) + ']'))) {
             JsonArray values = reader.readArray();
             if (values.size() > 1) {
                 return Optional.of(written);
@@ -73,8 +74,8 @@ final class ConnectJson {
                 : Optional.of((value instanceof JsonString text ? text.getString() : value.toString()).getBytes(UTF_8));
     }
 
+    /** Looks past a byte order mark, which has three bytes. */
     private static boolean startsWith(byte[] bytes, String start) {
-        int length = start.length();
-        return bytes.length >= length && Arrays.equals(bytes, 0, length, start.getBytes(UTF_8), 0, length);
+        return JsonText.of(Arrays.copyOf(bytes, start.length() + 3)).startsWith(start);
     }
 }

@@ -37,8 +37,7 @@ record UnlabelledCloudEvent(JsonObject envelope) {
         }
         try (JsonReader reader = READERS.createReader(new StringReader(text))) {
             JsonObject json = reader.readObject();
-            boolean hasData = json.containsKey("data") || json.containsKey("data_base64");
-            return hasData && json.keySet().containsAll(REQUIRED)
+            return json.keySet().containsAll(REQUIRED)
                     ? Optional.of(new UnlabelledCloudEvent(json))
                     : Optional.empty();
         } catch (JsonException notAnObject) {
@@ -46,10 +45,15 @@ record UnlabelledCloudEvent(JsonObject envelope) {
         }
     }
 
-    /** Whether a class with these JSON properties stands for the envelope. An id alone is taken for that of an entity. */
+    /**
+     * Whether a class with these JSON properties stands for the envelope. An id alone is taken for that of an entity. An event without
+     * data may have its fields beside the attributes.
+     */
     boolean isTakenWholeBy(List<String> properties) {
+        boolean hasData = envelope.containsKey("data") || envelope.containsKey("data_base64");
         return Stream.of("data", "data_base64", "specversion").anyMatch(properties::contains)
-                || (envelope.keySet().containsAll(properties) && !properties.equals(List.of("id")));
+                || (envelope.keySet().containsAll(properties) && !properties.equals(List.of("id")))
+                || (!hasData && properties.stream().anyMatch(name -> !name.equals("id") && envelope.containsKey(name)));
     }
 
     /** Null for a tombstone. The converter writes the data as JsonConverter writes a value. */

@@ -190,6 +190,22 @@ public class ForeignPayloadsTest {
     }
 
     @Test
+    void aByteOrderMarkDoesNotHideConnectsEnvelope() {
+        receive(typed("order", BYTE_ORDER_MARK + "{\"schema\":{\"type\":\"struct\"},\"payload\":" + ORDER + "}"));
+
+        assertThat(Effects.all()).containsExactly(READ);
+    }
+
+    @Test
+    void aCloudEventWithoutDataIsATombstoneUnlessItHasTheFieldsItself() {
+        String attributes = "{\"specversion\":\"1.0\",\"id\":\"42\",\"source\":\"/erp\",\"type\":\"order\"";
+
+        receive(typed("order", attributes + "}"), typed("order", attributes + ",\"item\":\"tea\"}"));
+
+        assertThat(Effects.all()).containsExactly("null", READ);
+    }
+
+    @Test
     void anEmptyValueIsNamedAsTheCause() {
         assertThat(errorOf(typed("order", "")))
                 .contains("zero bytes", "tombstone")
