@@ -112,10 +112,12 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
 
     void writeUntilNothingNewIsFired() {
         int rounds = 0;
-        while (written < events.size()) {
+        do {
             rounds = flushUntilNothingNewIsFired(rounds);
-            write(pending -> writer.apply(TransactionSql.early(em), pending).persist(em, pending));
-        }
+            if (written < events.size()) {
+                write(pending -> writer.apply(TransactionSql.early(em), pending).persist(em, pending));
+            }
+        } while (written < events.size());
     }
 
     /** No Error may come out: on Payara it would leave the transaction open. */
