@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
@@ -131,8 +132,23 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
         }
     }
 
+    /**
+     * Finds the first object that both lacks properties of its class and has others.
+     *
+     * @param payload JSON in UTF-8
+     * @param type the class that it is read as
+     * @return empty if there is none
+     * @deprecated The outbox no longer calls it, and its result is an internal type.
+     */
+    @Deprecated
+    public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+        return compare(payload, type).stream()
+                .filter(each -> !each.missing().isEmpty() && !each.unknown().isEmpty())
+                .findFirst();
+    }
+
     @Override
-    public List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+    public List<UnmatchedProperties> compare(byte[] payload, Type type) {
         try {
             return new RenameSearch(mapper).run(mapper.readTree(payload), mapper.constructType(type));
         } catch (IOException e) {

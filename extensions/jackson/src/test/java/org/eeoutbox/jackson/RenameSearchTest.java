@@ -19,7 +19,7 @@ class RenameSearchTest {
 
     private static List<UnmatchedProperties> search(String json, Class<?> type) {
         return new JacksonPayloads()
-                .unmatched(json.replace('\'', '"').getBytes(UTF_8), type).stream()
+                .compare(json.replace('\'', '"').getBytes(UTF_8), type).stream()
                         .filter(object ->
                                 !object.missing().isEmpty() && !object.unknown().isEmpty())
                         .toList();

@@ -37,7 +37,7 @@ public interface ConsumerSupport {
      * @param type the consumer's class
      * @return the result for its objects at any depth
      */
-    default List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+    default List<UnmatchedProperties> compare(byte[] payload, Type type) {
         return List.of();
     }
 

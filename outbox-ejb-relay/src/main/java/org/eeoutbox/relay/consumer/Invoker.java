@@ -39,8 +39,7 @@ final class Invoker {
                 .toList();
         this.redaction = new Redaction(protectors);
         PayloadDeserializer deserializer = custom.isUnsatisfied() ? support::fromJson : custom.get();
-        RenameWatch renames =
-                custom.isUnsatisfied() ? new RenameWatch(support::unmatched) : RenameWatch.of(deserializer);
+        RenameWatch renames = custom.isUnsatisfied() ? new RenameWatch(support::compare) : RenameWatch.of(deserializer);
         this.decoder = new PayloadDecoder(protectors, beans.select(Upcaster.class), formats, deserializer, renames);
     }
 

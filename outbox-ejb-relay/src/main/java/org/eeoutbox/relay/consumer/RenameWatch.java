@@ -100,7 +100,7 @@ final class RenameWatch {
     /** Only the outbox's own deserializers can tell which names they take. */
     static RenameWatch of(PayloadDeserializer deserializer) {
         if (deserializer instanceof InspectedSerializer own) {
-            return new RenameWatch(own::unmatched);
+            return new RenameWatch(own::compare);
         }
         return new RenameWatch((payload, type) -> List.of());
     }

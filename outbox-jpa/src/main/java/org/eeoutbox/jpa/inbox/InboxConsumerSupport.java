@@ -69,7 +69,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public List<UnmatchedProperties> unmatched(byte[] payload, Type type) {
+    public List<UnmatchedProperties> compare(byte[] payload, Type type) {
         return RenameSearch.run(JsonText.of(payload), type);
     }
 

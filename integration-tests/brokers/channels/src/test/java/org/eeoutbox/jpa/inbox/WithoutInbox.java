@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.enterprise.inject.Produces;
@@ -22,7 +23,7 @@ public class WithoutInbox {
                     case "fromJson" ->
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
-                    case "unmatched" -> Optional.empty();
+                    case "compare" -> List.of();
                     case "hashCode" -> System.identityHashCode(self);
                     default -> method.getReturnType() == boolean.class ? false : null;
                 });
