@@ -5,6 +5,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.AttemptMetadata;
+import org.eeoutbox.internal.consumer.SharedTransaction;
 
 /**
  * What a consumer is told about one call.
@@ -20,7 +21,15 @@ public record Attempt(int number, boolean last, Optional<UUID> request, AtomicBo
         this(number, last, request, new AtomicBoolean());
     }
 
-    EventMetadata describe(EventMetadata event) {
-        return new AttemptMetadata(event, number, last, () -> knownAsLast.set(true));
+    /** A call in a batch may be repeated, so it must not get to act on being the last. */
+    EventMetadata describe(EventMetadata event, Optional<SharedTransaction> batch) {
+        return new AttemptMetadata(event, number, last, () -> {
+            if (batch.isPresent()) {
+                batch.get().noteDifference("it asks whether its only attempt is the last");
+                throw new IllegalStateException(
+                        "This call is part of a batch, and is repeated alone as the last attempt.");
+            }
+            knownAsLast.set(true);
+        });
     }
 }

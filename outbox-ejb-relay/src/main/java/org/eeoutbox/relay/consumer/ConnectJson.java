@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.consumer;
 
-import org.eeoutbox.internal.payload.JsonText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.Json;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.JsonText;
 
 /**
  * Undoes Kafka Connect's JsonConverter. By default it writes {@code {"schema":…,"payload":…}}, and with

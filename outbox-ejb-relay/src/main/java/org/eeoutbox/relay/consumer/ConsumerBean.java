@@ -135,7 +135,7 @@ record ConsumerBean(
                 requireInterception(beans, bean, instance);
             }
             DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
-            Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery.metadata(), attempt);
+            Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery, attempt);
             Object result = delivery.call(() -> target.invoke(instance, arguments));
             if (single && support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
@@ -160,9 +160,12 @@ record ConsumerBean(
         }
     }
 
-    private Object[] arguments(@Nullable Object argument, EventMetadata event, Attempt attempt) {
+    private Object[] arguments(@Nullable Object argument, CurrentDelivery delivery, Attempt attempt) {
         return Arrays.stream(consumer.method().getParameterTypes())
-                .map(type -> type == EventMetadata.class ? attempt.describe(event) : argument)
+                .map(type -> type == EventMetadata.class
+                        ? attempt.describe(
+                                delivery.metadata(), delivery.outcome().shared())
+                        : argument)
                 .toArray();
     }
 

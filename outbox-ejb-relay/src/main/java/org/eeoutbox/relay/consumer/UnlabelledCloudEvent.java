@@ -37,9 +37,7 @@ record UnlabelledCloudEvent(JsonObject envelope) {
         }
         try (JsonReader reader = READERS.createReader(new StringReader(text))) {
             JsonObject json = reader.readObject();
-            return json.keySet().containsAll(REQUIRED)
-                    ? Optional.of(new UnlabelledCloudEvent(json))
-                    : Optional.empty();
+            return json.keySet().containsAll(REQUIRED) ? Optional.of(new UnlabelledCloudEvent(json)) : Optional.empty();
         } catch (JsonException notAnObject) {
             return Optional.empty();
         }

@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.delivery.batch;
 
-import org.eeoutbox.relay.consumer.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +42,12 @@ final class ConsumerBatch {
     /** Adds an event, unless it has to be delivered singly. */
     boolean add(Member member, Envelope event) {
         try {
-            // A call that fails in a batch is repeated singly, so it is never the last.
-            Attempt next = member.event().attempt().apply(consumer);
             Dispatcher.Selection selection = dispatcher.select(
-                    channel.name(), consumer, event, tenant, new Attempt(next.number(), false, next.request()));
+                    channel.name(),
+                    consumer,
+                    event,
+                    tenant,
+                    member.event().attempt().apply(consumer));
             return selection.methods().size() <= 1 && events.add(new Selected(member, selection));
         } catch (RuntimeException unreadable) {
             return false; // Its single delivery fails with the cause.

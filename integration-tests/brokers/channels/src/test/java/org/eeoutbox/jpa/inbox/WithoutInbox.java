@@ -1,12 +1,11 @@
 package org.eeoutbox.jpa.inbox;
 
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
-import java.util.Optional;
+import java.util.List;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 

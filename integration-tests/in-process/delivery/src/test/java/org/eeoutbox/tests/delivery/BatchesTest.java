@@ -180,7 +180,7 @@ public class BatchesTest {
 
         deliver("payments", "asks1 asks2");
 
-        assertThat(CALLS).filteredOn(call -> call.endsWith("last")).containsExactly("not last", "last");
+        assertThat(CALLS).filteredOn(call -> call.endsWith("last")).containsExactly("last");
     }
 
     @Test
