@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,7 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one local event sends to PostgreSQL between its commit and that of its effect. Nothing polls meanwhile. */
+/**
+ * What one local event sends to PostgreSQL between its commit and that of its effect, and what the saved round trips must not
+ * hide: a parked predecessor, or an aborted transaction. Nothing polls meanwhile.
+ */
 class RoundTripsIT {
 
     @AutoClose
@@ -75,6 +79,10 @@ class RoundTripsIT {
             try (Connection connection =
                     InitialContext.<DataSource>doLookup("java:app/jdbc/shop").getConnection()) {
                 Sql.verbatim(connection).update("INSERT INTO effect VALUES (?)", event.name());
+                if (event.name().equals("catches an error")) {
+                    assertThatThrownBy(() -> Sql.verbatim(connection).execute("SELECT 1 / 0"))
+                            .isInstanceOf(SQLException.class);
+                }
             }
             events.fire(new Billed());
         }
@@ -107,6 +115,20 @@ class RoundTripsIT {
 
         assertThat(deliver(new Placed("a", "third"))).hasSize(7);
         assertThat(strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
+    }
+
+    /** PostgreSQL turns the commit into a rollback, and its driver reports success. */
+    @Test
+    void anEventWhoseTransactionWasAbortedIsKeptForARetry() throws SQLException {
+        deploy("retry");
+
+        deliver(new Placed("a", "catches an error"));
+
+        assertThat(strings("SELECT name FROM effect")).isEmpty();
+        assertThat(strings("SELECT error FROM outbox_waiting"))
+                .singleElement()
+                .asString()
+                .contains("PostgreSQL has aborted its transaction");
     }
 
     private void deploy(String onFailure) throws SQLException {
