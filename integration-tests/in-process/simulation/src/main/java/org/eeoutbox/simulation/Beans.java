@@ -12,6 +12,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
@@ -20,11 +21,13 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.simulation.host.Jta;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Event;
 import org.eeoutbox.simulation.oracle.Step;
 import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.Nullable;
 
 /** The application code of the simulated deployments. */
 final class Beans {
@@ -40,6 +43,11 @@ final class Beans {
         };
     }
 
+    /** The outbox names a consumer without the inbox after its class. */
+    static String nameOf(Consumer consumer) {
+        return consumer == Consumer.MAILER ? Mailer.class.getSimpleName() : consumer.toString();
+    }
+
     @InterceptorBinding
     @Retention(RetentionPolicy.RUNTIME)
     @interface Recorded {}
@@ -49,10 +57,21 @@ final class Beans {
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_BEFORE + 1)
     static class Recorder {
+
+        private static final ThreadLocal<@Nullable UUID> REQUEST = new ThreadLocal<>();
+
+        /** The request to reprocess that this thread's invocation carries out. A consumer itself cannot tell. */
+        static @Nullable UUID request() {
+            return REQUEST.get();
+        }
+
         @AroundInvoke
         Object record(InvocationContext context) throws Exception {
             String bean = context.getMethod().getDeclaringClass().getSimpleName();
             Object[] arguments = context.getParameters();
+            REQUEST.set(CurrentDelivery.of(context)
+                    .flatMap(CurrentDelivery::request)
+                    .orElse(null));
             Step step = Node.current()
                     .step(
                             Step.Kind.INVOKE,
@@ -71,6 +90,7 @@ final class Beans {
                 throw e;
             } finally {
                 step.end(result);
+                REQUEST.remove();
             }
         }
     }

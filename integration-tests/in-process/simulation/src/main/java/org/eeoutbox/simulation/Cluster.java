@@ -74,7 +74,7 @@ final class Cluster {
         Settings settings = world.settings();
         Stream<String> parked = consumers().stream()
                 .filter(consumer -> settings.onFailure() == Settings.OnFailure.PARK)
-                .map(consumer -> Settings.CHANNEL + '@' + (consumer == Consumer.MAILER ? "Mailer" : consumer));
+                .map(consumer -> Settings.CHANNEL + '@' + Beans.nameOf(consumer));
         return Stream.concat(Stream.of(Settings.CHANNEL).filter(channel -> settings.local()), parked)
                 .toList();
     }
@@ -149,7 +149,15 @@ final class Cluster {
 
     /** Cuts one node or both off the database. */
     void beginOutage(Dice dice) {
-        for (Node node : dice.of(running, running.subList(0, 1), running.subList(1, SIZE))) {
+        beginOutage(dice.of(running, running.subList(0, 1), running.subList(1, SIZE)));
+    }
+
+    void beginOutageOfAll() {
+        beginOutage(running);
+    }
+
+    private void beginOutage(List<Node> nodes) {
+        for (Node node : nodes) {
             Step outage = world.history().step(Step.Kind.OUTAGE);
             outages.add(outage);
             cut(node, outage);

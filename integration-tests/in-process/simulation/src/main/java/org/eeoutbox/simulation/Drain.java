@@ -123,6 +123,7 @@ final class Drain {
                 || (row.state().equals("blocked")
                         && rows.stream()
                                 .anyMatch(head -> head.isQuarantined()
+                                        && !head.isRequest()
                                         && head.channel().equals(row.channel())
                                         && head.event()
                                                 .aggregate()

@@ -27,6 +27,7 @@ import org.eeoutbox.simulation.host.Proxies;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Step;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node: its engines, its threads and its link to the database. Thread-safe. */
@@ -101,14 +102,17 @@ final class Node {
 
     /** Describes a call on this node. */
     Step step(Step.Kind kind, Consumer consumer, String payload, EventMetadata metadata) {
-        boolean fromCopy = Stream.of("outbox.method", "outbox.taken-by", "outbox.unknown-to")
-                .anyMatch(header -> metadata.header(header).isPresent());
+        UUID request = Beans.Recorder.request();
+        boolean fromCopy = request != null
+                || Stream.of("outbox.method", "outbox.taken-by", "outbox.unknown-to")
+                        .anyMatch(header -> metadata.header(header).isPresent());
         return world.history()
                 .step(kind)
                 .on(name)
                 .of(world.tables().event(payload))
                 .consumer(consumer)
                 .as(Beans.ShopTenants.name())
+                .request(request)
                 .fromCopy(fromCopy);
     }
 
@@ -187,6 +191,7 @@ final class Node {
                     .of(world.tables().event(new String(row.message().payload().orElseThrow(), UTF_8)))
                     .consumer(Tables.consumer(row.channel()))
                     .row(row.id())
+                    .request(row.message().headers().containsKey(Tables.REQUEST_HEADER) ? row.id() : null)
                     .rowCreated(row.occurredAt())
                     .begin();
             lastSends.put(row.id(), step);
@@ -225,6 +230,11 @@ final class Node {
                     sends.claimEnds();
                 }
             });
+        }
+
+        @Override
+        public List<ServedConsumer> consumers() {
+            return publisher.consumers();
         }
 
         @Override

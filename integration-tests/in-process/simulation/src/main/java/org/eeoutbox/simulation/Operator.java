@@ -7,14 +7,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.Repair;
+import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Row;
 import org.eeoutbox.simulation.oracle.Step;
 import org.eeoutbox.simulation.oracle.Step.Kind;
@@ -23,6 +29,12 @@ import org.eeoutbox.simulation.oracle.Step.Kind;
 final class Operator {
 
     private static final Intent WHY = Intent.because("simulation");
+
+    /** Only the explanation names the id of a request to reprocess. */
+    private static final Pattern REQUEST = Pattern.compile("The request is event (\\S+) ");
+
+    private static final Comparator<Row> BY_NAME =
+            Comparator.comparing((Row row) -> row.event().name()).thenComparing(Row::channel);
 
     private final World world;
     private final OutboxOperations operations;
@@ -35,9 +47,7 @@ final class Operator {
 
     /** Prefers rows that have failed or are running, as an operator does. */
     Optional<Row> choose(Dice dice) {
-        List<Row> rows = world.tables().unpublished().stream()
-                .sorted(Comparator.comparing((Row row) -> row.event().name()).thenComparing(Row::channel))
-                .toList();
+        List<Row> rows = world.tables().unpublished().stream().sorted(BY_NAME).toList();
         List<Row> noticed =
                 rows.stream().filter(row -> !row.errorKind().isEmpty()).toList();
         return dice.among(dice.chance(0.75) && !noticed.isEmpty() ? noticed : rows);
@@ -93,6 +103,31 @@ final class Operator {
                 () -> operations.replay(criteria, WHY, progress -> {}).done() > 0);
     }
 
+    /** Asks a consumer to process a published event or copy again, if it takes the type. */
+    void reprocess(Dice dice, Set<Consumer> deployed) {
+        dice.among(world.tables().published().stream().sorted(BY_NAME).toList())
+                .ifPresent(row -> dice.among(deployed.stream()
+                                .filter(consumer -> consumer.takes(row.event()))
+                                .filter(consumer -> row.consumer() == null || row.consumer() == consumer)
+                                .toList())
+                        .ifPresent(consumer -> reprocess(row, consumer)));
+    }
+
+    private void reprocess(Row row, Consumer consumer) {
+        Step step = world.history().step(Kind.REPROCESS).of(row.event()).consumer(consumer);
+        perform(step, () -> {
+            Outcome outcome = operations.reprocess(row.id(), Beans.nameOf(consumer), WHY);
+            if (outcome.done()) {
+                Matcher named = REQUEST.matcher(outcome.explanation());
+                if (!named.find()) {
+                    throw new IllegalStateException("No request is named in: " + outcome.explanation());
+                }
+                step.request(UUID.fromString(named.group(1)));
+            }
+            return outcome.done();
+        });
+    }
+
     void pauseOrResume(String channel) {
         if (paused.remove(channel)) {
             perform(
@@ -115,7 +150,8 @@ final class Operator {
                 .step(kind)
                 .of(row.event())
                 .consumer(row.consumer())
-                .row(row.id());
+                .row(row.id())
+                .request(row.request());
     }
 
     private AggregateKey key(Row row) {

@@ -100,7 +100,16 @@ final class Producer {
 
     /** An ordinary event, whose first calls may be scripted. */
     Event produceFor(String aggregate, Calls.Scripted... firstCalls) {
-        Event event = create(aggregate, Event.PLACED, originOf(aggregate), Optional.empty());
+        return produceScripted(aggregate, originOf(aggregate), firstCalls);
+    }
+
+    /** The same without a place in an order. */
+    Event produceUnordered(Calls.Scripted... firstCalls) {
+        return produceScripted(OWN.get(0), Origin.UNORDERED, firstCalls);
+    }
+
+    private Event produceScripted(String aggregate, Origin origin, Calls.Scripted... firstCalls) {
+        Event event = create(aggregate, Event.PLACED, origin, Optional.empty());
         world.calls().script(event, List.of(firstCalls));
         publish(event, false, 0);
         return event;

@@ -59,6 +59,9 @@ final class Run {
             if (world.settings().onFailure() == OnFailure.PARK && plan.chance(0.25)) {
                 longHold();
             }
+            if (world.settings().givesUpMessages() && !cluster.consumers().contains(Consumer.BILLING)) {
+                hiddenOutage();
+            }
             act();
             probe();
         } finally {
@@ -83,6 +86,7 @@ final class Run {
         sometimes(1, cluster::restart);
         sometimes(2, this::outage);
         always(settings.hasBatches() ? 3 : 0, producer::burst);
+        always(settings.local() && settings.onFailure() == OnFailure.PARK ? 3 : 0, this::failBeforeSuccessor);
         always(settings.hasTenants() ? 1 : 0, this::unknownTenant);
         if (settings.topology() == Topology.ADDS) {
             always(1, dice -> cluster.addRefunds());
@@ -122,6 +126,7 @@ final class Run {
                             producer.retire(aggregate);
                             operator.erase(aggregate);
                         }));
+        always(2, dice -> operator.reprocess(dice, cluster.consumers()));
     }
 
     private void always(int weight, Action action) {
@@ -171,6 +176,14 @@ final class Run {
         await(dice);
     }
 
+    /** No poll comes between the two events, so they share a claim. The first fails twice, since a batch hides one failure. */
+    private void failBeforeSuccessor(Dice dice) {
+        producer.anyAggregate(dice).ifPresent(aggregate -> {
+            producer.produceFor(aggregate, FAILS, FAILS);
+            producer.produceFor(aggregate);
+        });
+    }
+
     private void unknownTenant(Dice dice) {
         producer.anyAggregate(dice).ifPresent(aggregate -> {
             world.conditions()
@@ -188,6 +201,16 @@ final class Run {
             awaitDelivery(producer.produceFor(aggregate, FAILS));
             awaitDelivery(producer.produceFor(aggregate));
         });
+    }
+
+    /**
+     * A consumer fails during an outage, and its exception does not name the cause. An inbox or an order check would meet the
+     * outage first, so this needs an unordered event and a consumer without the inbox.
+     */
+    private void hiddenOutage() {
+        cluster.beginOutageOfAll();
+        awaitDelivery(producer.produceUnordered(FAILS));
+        cluster.endOutages();
     }
 
     /** The limit only shapes the history. */

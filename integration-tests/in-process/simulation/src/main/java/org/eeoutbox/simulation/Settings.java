@@ -102,6 +102,11 @@ record Settings(Map<Setting, String> chosen) {
         return !Setting.BATCH_SIZE.is(chosen, "");
     }
 
+    /** Whether a broker's message is skipped or nacked after its last attempt. */
+    boolean givesUpMessages() {
+        return !local() && onFailure() != OnFailure.RETRY && onFailure() != OnFailure.PARK;
+    }
+
     boolean blocks() {
         return Setting.blocks(chosen);
     }

@@ -29,13 +29,25 @@ import org.jspecify.annotations.Nullable;
 /** One run's view of the database, by plain SQL. A row's payload begins with the name of its event. Thread-safe. */
 final class Tables {
 
-    private static final String COLUMNS = "SELECT id, channel, payload, ";
+    /** Marks a row as an operator's request to reprocess. */
+    static final String REQUEST_HEADER = "outbox.reprocess";
+
+    private static final String COLUMNS = "SELECT id, channel, payload, headers, ";
     private static final String UNPUBLISHED = COLUMNS + "reason, error_kind, error FROM outbox_waiting UNION ALL "
             + COLUMNS + "'quarantined', error_kind, error FROM outbox_quarantine UNION ALL "
             + COLUMNS + "'pending', NULL, NULL FROM outbox_event";
     private static final String PUBLISHED = COLUMNS + "'published', NULL, NULL FROM outbox_published";
     private static final List<String> EMPTIED = List.of(
-            "event", "waiting", "quarantine", "published", "blocked", "aggregate", "audit", "inbox", "inbox_sequence");
+            "event",
+            "waiting",
+            "quarantine",
+            "published",
+            "blocked",
+            "aggregate",
+            "audit",
+            "inbox",
+            "inbox_sequence",
+            "consumer");
 
     private interface Mapper<T> {
         T map(ResultSet row) throws SQLException;
@@ -100,6 +112,7 @@ final class Tables {
                         .of(row.event())
                         .consumer(row.consumer())
                         .row(row.id())
+                        .request(row.request())
                         .note(row.errorKind())
                         .begin();
             }
@@ -123,9 +136,10 @@ final class Tables {
                 channel,
                 consumer(channel),
                 event(new String(row.getBytes(3), UTF_8)),
-                row.getString(4),
-                requireNonNullElse(row.getString(5), ""),
-                requireNonNullElse(row.getString(6), ""));
+                requireNonNullElse(row.getString(4), "").contains(REQUEST_HEADER),
+                row.getString(5),
+                requireNonNullElse(row.getString(6), ""),
+                requireNonNullElse(row.getString(7), ""));
     }
 
     /** MySQL has no type for UUIDs. */

@@ -2,10 +2,12 @@ package org.eeoutbox.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +27,16 @@ class FaultTest {
                         .faulty())
                 .isEqualTo("if (a <= b)");
         assertThat(folder.resolve("A.java")).hasContent("if (a < b)");
+    }
+
+    @Test
+    void everyKnownFaultStillMatchesTheProduct() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("faults"))) {
+            assertThat(files.toList())
+                    .isNotEmpty()
+                    .allSatisfy(
+                            file -> assertThatNoException().isThrownBy(() -> Fault.read(file, Path.of("../../.."))));
+        }
     }
 
     @Test

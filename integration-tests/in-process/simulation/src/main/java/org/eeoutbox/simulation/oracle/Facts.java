@@ -9,11 +9,28 @@ import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 import org.eeoutbox.simulation.oracle.Step.Result;
 
-/** The questions that several promises ask of a history and its effects. */
-record Facts(Rules rules, History history, List<Effect> effects) {
+/**
+ * The questions that several promises ask of a history and its effects.
+ *
+ * @param effects without those of requests to reprocess, which neither deliver an event nor have a place in its order
+ * @param stored all effects
+ */
+record Facts(Rules rules, History history, List<Effect> effects, List<Effect> stored) {
 
     private static final Set<Kind> INTERVENTIONS = Set.of(
             Kind.REPUBLISH, Kind.REPAIR, Kind.RELEASE, Kind.SKIP, Kind.DISCARD, Kind.ERASE, Kind.REPLAY, Kind.HURRY);
+
+    static Facts of(Rules rules, History history, List<Effect> stored) {
+        List<Step> requested = history.where(step -> step.kind == Kind.CALL && step.request != null);
+        List<Effect> effects = stored.stream()
+                .filter(effect -> requested.stream().noneMatch(call -> call.effect == effect.tick()))
+                .toList();
+        return new Facts(rules, history, effects, stored);
+    }
+
+    boolean hasCommitted(Step call) {
+        return stored.stream().anyMatch(effect -> effect.tick() == call.effect);
+    }
 
     /** Whether a node has a consumer for the event. */
     boolean isTakenOn(String node, Event event) {
@@ -101,6 +118,7 @@ record Facts(Rules rules, History history, List<Effect> effects) {
     boolean wasOperated(Kind kind, Consumer consumer, Event event, long before) {
         return history.has(step -> step.kind == kind
                 && step.isAbout(event)
+                && step.request == null
                 && step.start < before
                 && step.result != Result.FAILED
                 && (step.consumer == null || step.consumer == consumer || !wasDeployed(consumer, event)));

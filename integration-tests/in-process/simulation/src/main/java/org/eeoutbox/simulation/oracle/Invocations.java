@@ -24,6 +24,7 @@ record Invocations(Facts facts) {
                 .where(step -> step.kind == Kind.INVOKE
                         && !step.batched
                         && step.fromCopy == ofCopy
+                        && step.hasRequestOf(delivery)
                         && (!ofCopy || step.consumer == delivery.consumer)
                         && step.node.equals(delivery.node)
                         && step.isAbout(requireNonNull(delivery.event))
@@ -114,6 +115,7 @@ record Invocations(Facts facts) {
                 && facts
                         .history()
                         .where(step -> step.kind == Kind.INVOKE
+                                && step.hasRequestOf(delivery)
                                 && step.node.equals(delivery.node)
                                 && step.isAbout(requireNonNull(delivery.event)))
                         .stream()

@@ -20,7 +20,7 @@ public final class Oracle {
 
     /** The effects must have been read while no consumer was running. */
     public Oracle(Rules rules, History history, List<Effect> effects) {
-        this.facts = new Facts(rules, history, effects);
+        this.facts = Facts.of(rules, history, effects);
     }
 
     /**
@@ -40,7 +40,8 @@ public final class Oracle {
                         new RowAttempts(facts, invocations).violations(),
                         new Partitions(facts).violations(),
                         interruptedCommits(invocations),
-                        wrongTenants())
+                        wrongTenants(),
+                        new Requests(facts).violations(rows))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -54,7 +55,7 @@ public final class Oracle {
     private Stream<Violation> interruptedCommits(Invocations invocations) {
         return facts.history().where(step -> step.kind == Kind.CALL).stream()
                 .filter(call -> requireNonNull(call.consumer).hasInbox() && invocations.wasInterrupted(call))
-                .filter(call -> facts.effects().stream().anyMatch(effect -> effect.tick() == call.effect))
+                .filter(facts::hasCommitted)
                 .map(call -> new Violation(
                         9,
                         call.aggregate,
@@ -97,6 +98,7 @@ public final class Oracle {
 
     private boolean keeps(Row row, Consumer consumer, Event event) {
         return row.event().equals(event)
+                && !row.isRequest()
                 && !row.state().equals("published")
                 && (row.consumer() == null || row.consumer() == consumer || !facts.wasDeployed(consumer, event));
     }
@@ -116,6 +118,9 @@ public final class Oracle {
      * row needs an operator to discard it.
      */
     public boolean isHopeless(Row row, Set<Consumer> deployed) {
+        if (row.isRequest()) {
+            return false;
+        }
         Event event = row.event();
         boolean unknown = deployed.stream().noneMatch(each -> each.takes(event) && facts.wasDeployed(each, event));
         return (unknown && facts.rules().keepsUnknown())
@@ -183,7 +188,7 @@ public final class Oracle {
         facts.history()
                 .where(step -> isRelevant(step.aggregate, violation))
                 .forEach(step -> lines.put(step.start, step.toString()));
-        facts.effects().stream()
+        facts.stored().stream()
                 .filter(effect -> isRelevant(effect.event().aggregate(), violation))
                 .forEach(effect -> lines.put(effect.tick(), effect.toString()));
         List<String> all = new ArrayList<>(lines.values());

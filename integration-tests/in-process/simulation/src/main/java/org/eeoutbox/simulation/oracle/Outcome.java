@@ -32,7 +32,10 @@ public enum Outcome {
     BATCH_COMMITTED,
     BATCH_ROLLED_BACK,
     BATCH_INTERRUPTED,
-    LEFT_OUT_OF_BATCH;
+    LEFT_OUT_OF_BATCH,
+    REPROCESSED,
+    REPROCESS_REFUSED,
+    REQUEST_QUARANTINED;
 
     @Override
     public String toString() {

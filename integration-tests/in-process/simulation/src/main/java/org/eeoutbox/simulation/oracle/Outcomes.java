@@ -31,10 +31,19 @@ final class Outcomes {
         history.where(step -> step.kind == Kind.RECEIVE).forEach(this::ofMessage);
         history.where(Step::isSend).forEach(this::ofSend);
         history.where(step -> step.kind == Kind.INVOKE).forEach(this::ofInvocation);
-        history.where(step -> step.kind == Kind.QUARANTINED)
-                .forEach(seen ->
-                        add(seen.consumer == null ? Outcome.LOCAL_EVENT_QUARANTINED : Outcome.COPY_QUARANTINED));
+        history.where(step -> step.kind == Kind.QUARANTINED).forEach(seen -> add(quarantined(seen)));
+        addIf(facts.stored().size() > facts.effects().size(), Outcome.REPROCESSED);
+        addIf(
+                history.has(step -> step.kind == Kind.REPROCESS && step.result == Result.FAILED),
+                Outcome.REPROCESS_REFUSED);
         return reached;
+    }
+
+    private static Outcome quarantined(Step seen) {
+        if (seen.request != null) {
+            return Outcome.REQUEST_QUARANTINED;
+        }
+        return seen.consumer == null ? Outcome.LOCAL_EVENT_QUARANTINED : Outcome.COPY_QUARANTINED;
     }
 
     private void add(Outcome outcome) {
@@ -89,7 +98,7 @@ final class Outcomes {
     }
 
     private void ofSend(Step send) {
-        if (send.consumer != null) {
+        if (send.consumer != null && send.request == null) {
             ofCopy(send);
         }
         if (send.result == Result.FAILED

@@ -42,6 +42,7 @@ record Removals(Facts facts) {
     private boolean isCopyOfRemovedRow(Step send, Step removal) {
         return removal.consumer == null
                 && send.consumer != null
+                && send.request == null
                 && Objects.equals(send.event, removal.event)
                 && send.rowCreated.isAfter(removal.endedAt.plus(ROUNDING))
                 && !mayReturn(requireNonNull(send.event), removal)
@@ -56,13 +57,14 @@ record Removals(Facts facts) {
                         .has(step -> step.isSend()
                                 && step.isAbout(event)
                                 && step.consumer != null
+                                && step.request == null
                                 && step.consumer != send.consumer
                                 && step.start < send.start);
     }
 
     /** An event has other sources than the removed row: the broker, the original of a copy, and the history. */
     private boolean mayReturn(Event event, Step removal) {
-        boolean ofCopy = removal.kind == Kind.DISCARD && removal.consumer != null;
+        boolean ofCopy = removal.kind == Kind.DISCARD && removal.consumer != null && removal.request == null;
         return facts.history()
                 .has(step -> step.kind == Kind.REPLAY
                         ? removal.kind == Kind.DISCARD && step.aggregate.equals(event.aggregate())
@@ -74,7 +76,7 @@ record Removals(Facts facts) {
 
     /** A consumer's copy can also come from another's, if no consumer took the event at first. */
     private static boolean isOfAnother(Step send, Step removal) {
-        return send.consumer != removal.consumer;
+        return send.consumer != removal.consumer && send.request == null;
     }
 
     /**
@@ -89,6 +91,7 @@ record Removals(Facts facts) {
                                     && step.covers(call.start)
                                     && step.node.equals(call.node)
                                     && Objects.equals(step.event, call.event)
+                                    && step.hasRequestOf(call)
                                     && (step.consumer != null) == call.fromCopy);
                     return !sends.isEmpty()
                             && sends.stream().allMatch(send -> isOfRemovedRow(send, removal))
@@ -102,6 +105,7 @@ record Removals(Facts facts) {
                 .has(step -> step.kind == Kind.CALL
                         && step.thread == call.thread
                         && step.fromCopy == call.fromCopy
+                        && step.hasRequestOf(call)
                         && Objects.equals(step.event, call.event)
                         && step.start > send.start
                         && step.end > removal.end

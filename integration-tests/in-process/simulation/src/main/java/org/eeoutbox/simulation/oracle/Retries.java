@@ -36,6 +36,7 @@ record Retries(Facts facts, Invocations invocations) {
                 .history()
                 .where(step -> step.kind == Kind.CALL
                         && step.consumer == call.consumer
+                        && step.hasRequestOf(call)
                         && step.isAbout(requireNonNull(call.event))
                         && step.start > call.end)
                 .stream()

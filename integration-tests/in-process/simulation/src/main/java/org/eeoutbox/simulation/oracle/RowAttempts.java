@@ -57,8 +57,10 @@ record RowAttempts(Facts facts, Invocations invocations) {
 
     private boolean wasParkedForGood(Step copy) {
         return facts.history()
-                .has(step ->
-                        step.permanent && step.consumer == copy.consumer && Objects.equals(step.event, copy.event));
+                .has(step -> step.permanent
+                        && step.consumer == copy.consumer
+                        && step.hasRequestOf(copy)
+                        && Objects.equals(step.event, copy.event));
     }
 
     /** The limits of the consumers for which a send may have used an attempt. A permanent failure has the limit 1. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -49,6 +50,7 @@ public final class Step {
         DISCARD,
         ERASE,
         REPLAY,
+        REPROCESS,
         PAUSE,
         RESUME,
         /** A node's life. */
@@ -81,6 +83,10 @@ public final class Step {
 
     @Nullable
     UUID row;
+
+    /** The request to reprocess that it makes, carries out or operates on; null for an original or a parked copy. */
+    @Nullable
+    UUID request;
 
     String aggregate = "";
     String node = "";
@@ -131,6 +137,12 @@ public final class Step {
         return this;
     }
 
+    /** Names the request to reprocess, if it is about one. */
+    public Step request(@Nullable UUID request) {
+        this.request = request;
+        return this;
+    }
+
     /** Gives the time that the row has as its {@code occurred_at}. */
     public Step rowCreated(Instant time) {
         this.rowCreated = time;
@@ -143,7 +155,7 @@ public final class Step {
         return this;
     }
 
-    /** Marks a call as one with a parked copy. */
+    /** Marks a call as one with a parked copy, or with a request to reprocess. */
     public Step fromCopy(boolean fromCopy) {
         this.fromCopy = fromCopy;
         return this;
@@ -236,6 +248,11 @@ public final class Step {
         return other.equals(event);
     }
 
+    /** Whether both are about one request to reprocess, or neither is about any. */
+    boolean hasRequestOf(Step other) {
+        return Objects.equals(request, other.request);
+    }
+
     boolean covers(long tick) {
         return start < tick && tick < end;
     }
@@ -250,11 +267,13 @@ public final class Step {
                         kind == Kind.NOTE ? "" : kind.name().toLowerCase(Locale.ROOT),
                         event == null ? aggregate : event.name(),
                         whose,
-                        fromCopy ? "from a copy" : "",
+                        request != null ? "request " + request.toString().substring(32) : fromCopy ? "from a copy" : "",
                         batched ? "in a batch" : "",
                         kind == Kind.INVOKE || kind == Kind.INTERRUPT ? "on thread " + thread : "",
                         assignment,
-                        row == null ? "" : "row " + row.toString().substring(32),
+                        row == null || request != null
+                                ? ""
+                                : "row " + row.toString().substring(32),
                         note,
                         permanent ? "(permanent)" : "",
                         askedWait == null ? "" : "(asks for " + askedWait + ")")

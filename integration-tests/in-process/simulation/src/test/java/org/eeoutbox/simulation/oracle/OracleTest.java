@@ -66,7 +66,19 @@ class OracleTest {
     }
 
     private static Row copy(Consumer consumer, Event event) {
-        return new Row(ROW, "orders@" + consumer, consumer, event, "quarantined", "", "");
+        return new Row(ROW, "orders@" + consumer, consumer, event, false, "quarantined", "", "");
+    }
+
+    private static Row request(Consumer consumer, Event event) {
+        return new Row(ROW, "orders@" + consumer, consumer, event, true, "quarantined", "", "");
+    }
+
+    private void onRequest(Kind kind, Consumer consumer, Event event) {
+        Step step = history.step(kind).of(event).consumer(consumer).request(ROW).begin();
+        if (kind == Kind.CALL) {
+            effects.add(step.effect());
+        }
+        step.end(Result.OK);
     }
 
     private Oracle oracle() {
@@ -99,6 +111,59 @@ class OracleTest {
         assertThat(broken()).isEmpty();
         process(BILLING, event, event);
         assertThat(broken()).containsExactly(2);
+    }
+
+    @Test
+    void aRequestMustBeCarriedOutOrKeptOrDiscarded() {
+        Event event = receive(produce(1));
+        process(BILLING, event);
+        onRequest(Kind.REPROCESS, BILLING, event);
+
+        assertThat(broken()).containsExactly(11);
+        assertThat(broken(request(BILLING, event))).isEmpty();
+        onRequest(Kind.DISCARD, BILLING, event);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aRequestRepeatsTheEffectOnceAndOnlyForItsConsumer() {
+        Event event = receive(produce(1));
+        process(BILLING, event);
+        onRequest(Kind.REPROCESS, BILLING, event);
+
+        onRequest(Kind.CALL, BILLING, event);
+        assertThat(broken()).isEmpty();
+        onRequest(Kind.CALL, BILLING, event);
+        assertThat(broken()).containsExactly(11);
+
+        effects.clear();
+        onRequest(Kind.CALL, MAILER, event);
+        assertThat(oracle().violations(List.of()))
+                .extracting(Violation::text)
+                .containsExactly("mailer was called again with a1 without a request.");
+    }
+
+    @Test
+    void theInboxIgnoresAnEventThatItHasOnlyReprocessed() {
+        Event event = receive(produce(1));
+        onRequest(Kind.REPROCESS, BILLING, event);
+        onRequest(Kind.CALL, BILLING, event);
+
+        assertThat(broken()).isEmpty();
+        process(BILLING, event);
+        assertThat(broken()).containsExactly(11);
+    }
+
+    @Test
+    void aRequestDoesNotExcuseTheLossOfItsEvent() {
+        deploy(BILLING);
+        Event event = receive(produce(1));
+        onRequest(Kind.REPROCESS, BILLING, event);
+
+        assertThat(broken(request(BILLING, event))).containsExactly(1);
+        onRequest(Kind.CALL, BILLING, event);
+        onRequest(Kind.DISCARD, BILLING, event);
+        assertThat(broken()).containsExactly(1);
     }
 
     @Test
