@@ -18,15 +18,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record OrdinaryServer(URI uri, List<Long> pids, Runnable stop) implements AutoCloseable {
 
-    private static final String DRIVER = """
-    module add --name=org.postgresql --resources=%s --dependencies=java.sql,java.naming,java.management,java.security.sasl,java.xml,jdk.net,jakarta.transaction.api
-    /subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql, driver-module-name=org.postgresql)
-    """;
-
-    private static final String DATA_SOURCE = """
-    /subsystem=datasources/data-source=%s:add(jndi-name=%s, driver-name=postgresql, connection-url="%s", user-name=%s, password=%s, max-pool-size=32, valid-connection-checker-class-name=org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker, validate-on-match=true)
-    """;
-
     static OrdinaryServer payara(Path directory, Postgres postgres, List<OrdinaryApplication> applications)
             throws IOException {
         PayaraMicroBuilder builder = PayaraMicro.builder()
@@ -55,12 +46,11 @@ record OrdinaryServer(URI uri, List<Long> pids, Runnable stop) implements AutoCl
 
     static OrdinaryServer wildFly(Path directory, Postgres postgres, List<OrdinaryApplication> applications)
             throws IOException {
-        WildFly builder = WildFly.in(directory).cli(DRIVER.formatted(Classpath.jar("org.postgresql.Driver")));
+        WildFly builder = WildFly.in(directory);
         for (OrdinaryApplication each : applications) {
             String dataSource = "java:/jdbc/" + each.name();
-            builder.cli(DATA_SOURCE.formatted(
-                            each.name(), dataSource, each.url(), postgres.user(), postgres.password()))
-                    .deploy(each.assemble(directory, dataSource));
+            builder.dataSource(dataSource, each.url(), postgres.user(), postgres.password(), "max-pool-size=32", WildFly.VALIDATING)
+.deploy(each.assemble(directory, dataSource));
         }
         ServerProcess server = builder.start();
         return new OrdinaryServer(server.uri(), server.pids(), server::close);

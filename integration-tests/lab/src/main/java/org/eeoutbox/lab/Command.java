@@ -38,6 +38,8 @@ public final class Command implements AutoCloseable {
                 .redirectOutput(log.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("AS_JAVA", System.getProperty("java.home"));
+        // WildFly's scripts would prefer it to their own installation.
+        builder.environment().remove("JBOSS_HOME");
         builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
         Command command = new Command(String.join(" ", words), builder.start(), log);
         Runtime.getRuntime().addShutdownHook(command.shutdownHook);

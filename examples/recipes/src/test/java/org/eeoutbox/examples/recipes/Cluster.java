@@ -49,13 +49,6 @@ final class Cluster implements AutoCloseable {
             </ejb-jar>
             """;
 
-    private static final String WILDFLY_DATA_SOURCE = """
-            module add --name=org.postgresql --resources=%s --dependencies=java.sql,java.naming,java.management,java.security.sasl,java.xml,jdk.net,jakarta.transaction.api
-            /subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql, driver-module-name=org.postgresql)
-            /subsystem=datasources/data-source=shop:add(jndi-name=java:/jdbc/shop, driver-name=postgresql, connection-url="%s", user-name=%s, password=%s)
-            /subsystem=datasources/data-source=shop/connection-properties=ApplicationName:add(value=wildfly)
-            """;
-
     private final Deque<Runnable> stops = new ArrayDeque<>();
     private final List<URI> nodes = new ArrayList<>();
     private final Postgres postgres = Postgres.start();
@@ -70,18 +63,18 @@ final class Cluster implements AutoCloseable {
     }
 
     void start(Path directory, URI webhook) throws IOException {
-        Path driver = postgres.product().driverJar();
         War fast = war(directory.resolve("fast"), webhook).withFile("WEB-INF/ejb-jar.xml", FAST_TIMER);
         PayaraMicro payara = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("payara"))
-                .library(driver)
+                .library(postgres.product().driverJar())
                 .jdbcResource(JdbcResource.of("jdbc/shop", postgres).with("ApplicationName", "payara"))
                 .deploy(fast.path(), "/recipes")
                 .start();
         stops.push(payara::close);
         ServerProcess wildFly = WildFly.in(directory.resolve("wildfly"))
-                .cli(WILDFLY_DATA_SOURCE.formatted(driver, postgres.jdbcUrl(), postgres.user(), postgres.password()))
+                .dataSource("java:/jdbc/shop", postgres.jdbcUrl(), postgres.user(), postgres.password())
+                .cli("/subsystem=datasources/data-source=shop/connection-properties=ApplicationName:add(value=wildfly)")
                 .deploy(war(directory, webhook).path())
                 .start();
         stops.push(wildFly::close);

@@ -13,9 +13,6 @@ import org.eeoutbox.lab.WildFly;
 
 final class WildFlyServer extends EarServer {
     private static final String SETUP = """
-    module add --name=org.postgresql --resources=%s --dependencies=java.sql,java.naming,java.management,java.security.sasl,java.xml,jdk.net,jakarta.transaction.api
-    /subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql, driver-module-name=org.postgresql)
-    /subsystem=datasources/data-source=shop:add(jndi-name=java:/jdbc/shop, driver-name=postgresql, connection-url="%s", user-name=%s, password=%s)
     /subsystem=messaging-activemq/server=default/jms-queue=orders:add(entries=[java:/jms/orders])
     /subsystem=elytron/properties-realm=ApplicationRealm:write-attribute(name=users-properties, value={path="%s", plain-text=true, digest-realm-name=ApplicationRealm})
     /subsystem=elytron/properties-realm=ApplicationRealm:write-attribute(name=groups-properties, value={path="%s"})
@@ -33,10 +30,6 @@ final class WildFlyServer extends EarServer {
 
     static EarServer start(Path directory, Postgres database) throws IOException {
         String setup = SETUP.formatted(
-                database.product().driverJar(),
-                database.jdbcUrl(),
-                database.user(),
-                database.password(),
                 Files.writeString(directory.resolve("users"), USER + "=" + PASSWORD),
                 Files.writeString(directory.resolve("groups"), USER + "=outbox-operator"));
         return new WildFlyServer(
@@ -44,7 +37,8 @@ final class WildFlyServer extends EarServer {
                 WildFly.in(directory)
                         .configuration("standalone-full.xml")
                         .reactiveMessaging()
-                        .cli(setup)
+                        .dataSource("java:/jdbc/shop", database.jdbcUrl(), database.user(), database.password())
+.cli(setup)
                         .start());
     }
 

@@ -19,15 +19,6 @@ import org.eeoutbox.lab.WildFly;
 
 /** A running application server. It has a data source for each application, and otherwise its defaults. */
 record Server(URI uri, Path logFile, Runnable stop) {
-    private static final String WILDFLY_DRIVER = """
-    module add --name=org.postgresql --resources=%s --dependencies=java.sql,java.naming,java.management,java.security.sasl,java.xml,jdk.net,jakarta.transaction.api
-    /subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql, driver-module-name=org.postgresql)
-    """;
-
-    private static final String WILDFLY_DATA_SOURCE = """
-    /subsystem=datasources/data-source=%s:add(jndi-name=%s, driver-name=postgresql, connection-url="%s", user-name=%s, password=%s)
-    """;
-
     private static final String LIBERTY_DATA_SOURCE = """
             <dataSource jndiName="%s">
               <jdbcDriver libraryRef="postgresql"/>
@@ -79,13 +70,11 @@ record Server(URI uri, Path logFile, Runnable stop) {
 
     static Server wildFly(WildFly server, Path directory, List<Application> applications, String cacheMode)
             throws IOException {
-        server.cli(WILDFLY_DRIVER.formatted(driver(applications)));
         for (Application each : applications) {
             String dataSource = "java:/jdbc/" + each.name;
             DatabaseServer login = each.database.server;
-            server.cli(WILDFLY_DATA_SOURCE.formatted(
-                            each.name, dataSource, each.database.url(), login.user(), login.password()))
-                    .deploy(each.assemble(directory, dataSource, cacheMode));
+            server.dataSource(dataSource, each.database.url(), login.user(), login.password())
+.deploy(each.assemble(directory, dataSource, cacheMode));
         }
         return of(server.start());
     }

@@ -14,15 +14,6 @@ import org.eeoutbox.lab.WildFly;
 /** Has a data source for the shared database, and one for each tenant's. */
 final class WildFlyServer extends Server {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final String SETUP = """
-    module add --name=org.postgresql --resources=%s --dependencies=java.sql,java.naming,java.management,java.security.sasl,java.xml,jdk.net,jakarta.transaction.api
-    /subsystem=datasources/jdbc-driver=postgresql:add(driver-name=postgresql, driver-module-name=org.postgresql)
-    /subsystem=deployment-scanner/scanner=default:write-attribute(name=scan-interval, value=300)
-    """;
-    private static final String DATA_SOURCE = """
-    /subsystem=datasources/data-source=%s:add(jndi-name=%s, driver-name=postgresql, connection-url="%s", user-name=%s, password=%s, validate-on-match=true, valid-connection-checker-class-name=org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker)
-    """;
-
     private final ServerProcess process;
 
     WildFlyServer(Path directory) throws IOException {
@@ -30,21 +21,16 @@ final class WildFlyServer extends Server {
     }
 
     WildFlyServer(WildFly server) throws IOException {
-        server.cli(SETUP.formatted(postgres.product().driverJar()))
-                .cli(addDataSource(Databases.SHARED, dataSource()))
-                .cli(DATA_SOURCE.formatted(
-                        "restricted",
-                        restrictedDataSource(),
-                        Databases.url(postgres, Databases.SHARED),
-                        Databases.RESTRICTED_USER,
-                        Databases.RESTRICTED_USER));
-        Databases.TENANTS.forEach(tenant -> server.cli(addDataSource(tenant, "java:/jdbc/tenants/" + tenant)));
+        String shared = Databases.url(postgres, Databases.SHARED);
+        String restricted = Databases.RESTRICTED_USER;
+        server.cli("/subsystem=deployment-scanner/scanner=default:write-attribute(name=scan-interval, value=300)")
+                .dataSource(dataSource(), shared, postgres.user(), postgres.password(), WildFly.VALIDATING)
+                .dataSource(restrictedDataSource(), shared, restricted, restricted, WildFly.VALIDATING);
+        for (String tenant : Databases.TENANTS) {
+            String url = Databases.url(postgres, tenant);
+            server.dataSource("java:/jdbc/tenants/" + tenant, url, postgres.user(), postgres.password(), WildFly.VALIDATING);
+        }
         process = server.start();
-    }
-
-    private String addDataSource(String database, String jndiName) {
-        return DATA_SOURCE.formatted(
-                database, jndiName, Databases.url(postgres, database), postgres.user(), postgres.password());
     }
 
     @Override

@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.EnumSet;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.eeoutbox.lab.ChildJvm;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Ports;
+import org.eeoutbox.lab.WildFly;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 
@@ -61,7 +61,7 @@ public final class WildFlyServer implements Server {
 
     @Override
     public Map<String, String> adapterProperties(Lab lab) {
-        configureOnce();
+        configure();
         addAdapter();
         DatabaseServer database = lab.databaseServer();
         int managementPort = Ports.choose(0);
@@ -98,58 +98,15 @@ public final class WildFlyServer implements Server {
         }
     }
 
-    /** A build without a clean finds the configuration that it made before. */
-    private void configureOnce() {
-        Path made = home.resolve("outbox.cli");
-        try {
+    private void configure() {
+        try (InputStream script = WildFlyServer.class.getResourceAsStream("/outbox.cli")) {
             // The server would go on writing the last run's.
             Files.deleteIfExists(home.resolveSibling("server.log"));
-            String script = script();
-            if (Files.exists(made) && Files.readString(made).equals(script)) {
-                return;
-            }
-            Path configuration = home.resolve("standalone/configuration");
-            Files.copy(
-                    configuration.resolve("standalone.xml"),
-                    configuration.resolve("standalone-outbox.xml"),
-                    StandardCopyOption.REPLACE_EXISTING);
-            Path running = Files.writeString(home.resolve("running.cli"), script);
-            run(running);
-            Files.move(running, made, StandardCopyOption.REPLACE_EXISTING);
+            WildFly server = WildFly.at(home).cli(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            EnumSet.allOf(DatabaseProduct.class).forEach(server::driver);
+            server.saveAs("standalone-outbox.xml");
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot configure the server in " + home, e);
-        }
-    }
-
-    private static String script() throws IOException {
-        try (InputStream in = WildFlyServer.class.getResourceAsStream("/outbox.cli")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .formatted(
-                            DatabaseProduct.POSTGRESQL.driverJar(),
-                            DatabaseProduct.MYSQL.driverJar(),
-                            DatabaseProduct.MARIADB.driverJar());
-        }
-    }
-
-    private void run(Path script) throws IOException {
-        Path log = home.resolveSibling("configuration.log");
-        ProcessBuilder builder = new ProcessBuilder(
-                        home.resolve("bin/jboss-cli.sh").toString(), "--file=" + script)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("JBOSS_HOME", home.toString());
-        builder.environment().put("JAVA_OPTS", String.join(" ", ChildJvm.QUICK_START));
-        Process process = builder.start();
-        try {
-            if (!process.waitFor(3, TimeUnit.MINUTES) || process.exitValue() != 0) {
-                throw new IllegalStateException("WildFly's CLI failed, see " + log + "; run mvn clean before a retry");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while WildFly's CLI ran", e);
-        } finally {
-            process.destroyForcibly();
         }
     }
 }
