@@ -22,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
+import org.eeoutbox.lab.TcpProxy;
 import org.eeoutbox.nodes.Node.Step;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three brokers with one partition each. The first is the group's coordinator, so commits succeed while the third fails. */
 class OutboxKafkaClusterIT {
 
-    private static final List<Forwarder> NETWORK = new ArrayList<>();
+    private static final List<TcpProxy> NETWORK = new ArrayList<>();
     private static final List<KafkaBroker> BROKERS = new ArrayList<>();
 
     @AutoClose
@@ -44,21 +45,22 @@ class OutboxKafkaClusterIT {
 
     @BeforeAll
     static void startCluster() throws Exception {
-        KafkaBroker first = behindForwarder().start();
+        KafkaBroker first = behindProxy().start();
         BROKERS.add(first);
         try (Admin admin = admin()) {
             // It creates the topic of the offsets, while there is only this broker.
             admin.listConsumerGroupOffsets("any").all().get();
         }
-        BROKERS.add(first.startNode(2, behindForwarder()));
-        BROKERS.add(first.startNode(3, behindForwarder()));
+        BROKERS.add(first.startNode(2, behindProxy()));
+        BROKERS.add(first.startNode(3, behindProxy()));
     }
 
-    private static KafkaBroker.Builder behindForwarder() {
-        Forwarder forwarder = new Forwarder(Ports.choose(0));
-        NETWORK.add(forwarder);
+    private static KafkaBroker.Builder behindProxy() {
+        int port = Ports.choose(0);
+        TcpProxy proxy = new TcpProxy(port);
+        NETWORK.add(proxy);
         return KafkaBroker.builder()
-                .listener("CONSUMERS", forwarder.target(), forwarder.port())
+                .listener("CONSUMERS", port, proxy.port())
                 .config("broker.session.timeout.ms", "9000");
     }
 
@@ -86,13 +88,11 @@ class OutboxKafkaClusterIT {
         for (int index = BROKERS.size() - 1; index >= 0; index--) {
             BROKERS.get(index).close();
         }
-        for (Forwarder forwarder : NETWORK) {
-            forwarder.close();
-        }
+        NETWORK.forEach(TcpProxy::close);
     }
 
     @BeforeEach
-    void connectThroughTheForwarders() {
+    void connectThroughTheProxies() {
         kafka.set("bootstrap.servers", "127.0.0.1:" + NETWORK.get(0).port());
     }
 
@@ -118,7 +118,7 @@ class OutboxKafkaClusterIT {
             assertThat(effects).containsExactly(new Step("passing", 1));
             assertThat(lag(node, 2)).isNaN();
         } finally {
-            NETWORK.get(2).restore();
+            NETWORK.get(2).pass();
         }
 
         eventually().until(() -> effects.size() == 501 && lag(node, 2) == 0);

@@ -18,6 +18,7 @@ import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.TcpProxy;
 import org.eeoutbox.lab.brokers.Broker;
 import org.eeoutbox.lab.brokers.BrokerKind;
 import org.eeoutbox.lab.brokers.BrokerOptions;
@@ -83,9 +84,9 @@ final class Cluster implements AutoCloseable {
 
     void start(DatabaseProduct product, BrokerKind kind) throws SQLException {
         Map<String, String> common = prepare(product);
-        List<Proxy> ways = new ArrayList<>();
+        List<TcpProxy> ways = new ArrayList<>();
         BrokerOptions.ProxyStarter startProxy = port -> {
-            Proxy proxy = opened(new Proxy(port));
+            TcpProxy proxy = opened(new TcpProxy(port));
             ways.add(proxy);
             return proxy.port();
         };
@@ -135,8 +136,8 @@ final class Cluster implements AutoCloseable {
         return consumers.properties(downstream.port());
     }
 
-    private Node addNode(int number, Proxy toBroker) {
-        Proxy toDatabase = opened(new Proxy(database.port()));
+    private Node addNode(int number, TcpProxy toBroker) {
+        TcpProxy toDatabase = opened(new TcpProxy(database.port()));
         Node node = opened(
                 new Node(number, directory.resolve("node-" + number), application, database, toDatabase, toBroker));
         nodes.add(node);

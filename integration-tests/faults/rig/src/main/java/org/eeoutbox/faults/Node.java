@@ -17,6 +17,7 @@ import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Ports;
+import org.eeoutbox.lab.TcpProxy;
 
 /** One server with the application, and its ways to the database and the broker. Used by one thread at a time. */
 final class Node implements AutoCloseable {
@@ -29,8 +30,8 @@ final class Node implements AutoCloseable {
     private final int port = Ports.choose(0);
     private final DatabaseProduct product;
     private final JdbcResource resource;
-    private final Proxy database;
-    private final Proxy broker;
+    private final TcpProxy database;
+    private final TcpProxy broker;
     private final HttpClient http = Http.client();
     private Application application;
     private Map<String, String> messaging = Map.of();
@@ -42,8 +43,8 @@ final class Node implements AutoCloseable {
             Path directory,
             Application application,
             DatabaseServer databaseServer,
-            Proxy database,
-            Proxy broker) {
+            TcpProxy database,
+            TcpProxy broker) {
         this.number = number;
         this.directory = directory;
         this.application = application;
@@ -157,11 +158,11 @@ final class Node implements AutoCloseable {
         return server.uri().resolve("api/postings");
     }
 
-    Proxy database() {
+    TcpProxy database() {
         return database;
     }
 
-    Proxy broker() {
+    TcpProxy broker() {
         return broker;
     }
 

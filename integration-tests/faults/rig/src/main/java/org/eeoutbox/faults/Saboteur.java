@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.eeoutbox.faults.Fault.Kind;
+import org.eeoutbox.lab.TcpProxy;
 
 /** Carries out a plan: what is about one part of the system one after the other, everything else side by side. */
 final class Saboteur {
@@ -118,7 +119,7 @@ final class Saboteur {
 
     private void disturb(Fault fault) throws InterruptedException {
         Node node = cluster.node(fault.node());
-        Proxy way = part(fault).startsWith("way-to-database") ? node.database() : node.broker();
+        TcpProxy way = part(fault).startsWith("way-to-database") ? node.database() : node.broker();
         switch (fault.kind()) {
             case CUT_DATABASE, CUT_BROKER -> way.cut();
             case SLOW_DATABASE, SLOW_BROKER -> way.delay(SLOWNESS);

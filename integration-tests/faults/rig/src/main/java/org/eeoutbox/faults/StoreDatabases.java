@@ -13,6 +13,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.TcpProxy;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -24,7 +25,7 @@ final class StoreDatabases implements AutoCloseable {
     private static final String DEFAULT_DATABASE = "postgres";
 
     private final Postgres server;
-    private final Map<String, Proxy> proxies = new LinkedHashMap<>();
+    private final Map<String, TcpProxy> proxies = new LinkedHashMap<>();
 
     /** Creates the databases, with the users and roles of production. */
     StoreDatabases(Postgres server, List<String> tenants) throws SQLException {
@@ -37,7 +38,7 @@ final class StoreDatabases implements AutoCloseable {
         accounts.createUsers();
         for (String tenant : tenants) {
             execute("CREATE DATABASE " + tenant + " TEMPLATE " + DEFAULT_DATABASE);
-            proxies.put(tenant, new Proxy(server.port()));
+            proxies.put(tenant, new TcpProxy(server.port()));
         }
     }
 
@@ -85,7 +86,7 @@ final class StoreDatabases implements AutoCloseable {
         return rows;
     }
 
-    private Proxy proxy(String store) {
+    private TcpProxy proxy(String store) {
         return Objects.requireNonNull(proxies.get(store), store);
     }
 
@@ -109,6 +110,6 @@ final class StoreDatabases implements AutoCloseable {
 
     @Override
     public void close() {
-        proxies.values().forEach(Proxy::close);
+        proxies.values().forEach(TcpProxy::close);
     }
 }

@@ -1,4 +1,4 @@
-package org.eeoutbox.faults;
+package org.eeoutbox.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,16 +10,18 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ProxyTest {
+@NullMarked
+class TcpProxyTest {
 
     private static final int TIME_OUT_MILLIS = 300;
 
     private ServerSocket echo;
-    private Proxy proxy;
+    private TcpProxy proxy;
 
     @BeforeEach
     void start() throws IOException {
@@ -27,7 +29,7 @@ class ProxyTest {
         Thread thread = new Thread(this::serve, "echo");
         thread.setDaemon(true);
         thread.start();
-        proxy = new Proxy(echo.getLocalPort());
+        proxy = new TcpProxy(echo.getLocalPort());
     }
 
     @AfterEach

@@ -1,4 +1,4 @@
-package org.eeoutbox.faults;
+package org.eeoutbox.lab;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,9 +9,17 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
-/** A network between a client and a server on this machine, which can be cut, slow, or silent. Thread-safe. */
-final class Proxy implements AutoCloseable {
+/** A proxy in front of a loopback port, which can reset, delay or black-hole its connections. Thread-safe. */
+@NullMarked
+public final class TcpProxy implements AutoCloseable {
+
+    /** Observes one connection. Each direction calls it from a thread of its own, before the data is forwarded. */
+    public interface Tap {
+        void accept(boolean fromClient, byte[] data, int length);
+    }
 
     private enum Mode {
         PASSING,
@@ -21,13 +29,20 @@ final class Proxy implements AutoCloseable {
 
     private final ServerSocket entrance;
     private final int target;
+    private final Supplier<Tap> taps;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private volatile Mode mode = Mode.PASSING;
     private volatile long delayMillis;
 
-    /** Listens on a free port; connects to the target when somebody comes. */
-    Proxy(int target) {
+    /** Listens on a free port, and connects to the target for each client. */
+    public TcpProxy(int target) {
+        this(target, () -> (fromClient, data, length) -> {});
+    }
+
+    /** The same, with a new tap for each connection. */
+    public TcpProxy(int target, Supplier<Tap> taps) {
         this.target = target;
+        this.taps = taps;
         try {
             entrance = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
@@ -36,29 +51,30 @@ final class Proxy implements AutoCloseable {
         start("proxy-" + target, this::accept);
     }
 
-    int port() {
+    /** The port for clients. */
+    public int port() {
         return entrance.getLocalPort();
     }
 
-    /** Everything is as it should be; what was cut or silent stays so. */
-    void pass() {
+    /** Forwards again, without a delay. Connections that were cut or silenced stay so. */
+    public void pass() {
         delayMillis = 0;
         mode = Mode.PASSING;
     }
 
-    /** Ends all connections, and new ones as they come. */
-    void cut() {
+    /** Resets all connections, and each new one. */
+    public void cut() {
         mode = Mode.CUT;
         links.forEach(Link::cut);
     }
 
-    /** Each piece of data waits, in both directions. */
-    void delay(Duration delay) {
+    /** Delays each chunk of data, in both directions. */
+    public void delay(Duration delay) {
         delayMillis = delay.toMillis();
     }
 
-    /** What comes vanishes, and nobody is told. These connections, old and new, never work again. */
-    void silence() {
+    /** Discards all data without closing. The connections, old and new, never work again. */
+    public void silence() {
         mode = Mode.SILENT;
         links.forEach(link -> link.silent = true);
     }
@@ -80,7 +96,7 @@ final class Proxy implements AutoCloseable {
                 links.add(link);
                 start("link-" + target, link::open);
             } catch (IOException e) {
-                // Closed, or the client has thought better of it.
+                // Closed, or the client has disconnected.
             }
         }
     }
@@ -96,6 +112,7 @@ final class Proxy implements AutoCloseable {
 
         private final Socket client;
         private final Socket server = new Socket();
+        private final Tap tap = taps.get();
         private volatile boolean silent;
 
         Link(Socket client) {
@@ -121,6 +138,7 @@ final class Proxy implements AutoCloseable {
         }
 
         private void pump(Socket from, Socket to) {
+            boolean fromClient = from.equals(client);
             byte[] piece = new byte[64 * 1024];
             try {
                 for (int length = from.getInputStream().read(piece);
@@ -130,16 +148,17 @@ final class Proxy implements AutoCloseable {
                         Thread.sleep(delayMillis);
                     }
                     if (!silent) {
+                        tap.accept(fromClient, piece, length);
                         to.getOutputStream().write(piece, 0, length);
                     }
                 }
             } catch (IOException e) {
-                // As good as its end.
+                // Handled like the end of the stream.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            // A client does not hear of the end of a server that it cannot hear.
-            if (!silent || from == client) {
+            // A silenced client must not notice that the server has closed.
+            if (!silent || fromClient) {
                 links.remove(this);
                 close(client, false);
                 close(server, false);
