@@ -25,13 +25,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.avro.generic.GenericRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.lab.Classpath;
@@ -216,11 +214,11 @@ class SchemaRegistryIT {
         post("parcels/new");
         awaitEffects("order old 19.99 EXPRESS none", "order new 19.99 EXPRESS spring", "parcel new post 250");
 
-        List<GenericRecord> old = read("orders", "old", AvroKafkaDeserializer.class);
+        List<GenericRecord> old = read("orders", "old", new AvroKafkaDeserializer<>());
         assertThat(old).singleElement().matches(order -> !order.hasField("coupon"));
         assertThat(old.get(0).get("priority")).hasToString("EXPRESS");
         assertThat(coupons("new")).containsExactly("spring");
-        List<DynamicMessage> parcels = read("parcels", "new", ProtobufKafkaDeserializer.class);
+        List<DynamicMessage> parcels = read("parcels", "new", new ProtobufKafkaDeserializer<>());
         assertThat(parcels)
                 .extracting(
                         parcel -> parcel.getField(parcel.getDescriptorForType().findFieldByName("grams")))
@@ -324,7 +322,7 @@ class SchemaRegistryIT {
     }
 
     private static List<String> coupons(String order) {
-        List<GenericRecord> records = read("orders", order, AvroKafkaDeserializer.class);
+        List<GenericRecord> records = read("orders", order, new AvroKafkaDeserializer<>());
         return records.stream().map(record -> record.get("coupon").toString()).toList();
     }
 
@@ -349,23 +347,16 @@ class SchemaRegistryIT {
     }
 
     /** The values of one key, up to the end of the topic. */
-    private static <T> List<T> read(String topic, String key, Class<?> deserializer) {
-        Map<String, Object> settings = clientSettings();
-        settings.putAll(Map.of("key.deserializer", StringDeserializer.class, "value.deserializer", deserializer));
-        TopicPartition partition = new TopicPartition(topic, 0);
+    private static <T> List<T> read(String topic, String key, Deserializer<T> deserializer) {
         List<T> values = new ArrayList<>();
-        try (KafkaConsumer<String, T> consumer = new KafkaConsumer<>(settings)) {
-            consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            long end = consumer.endOffsets(List.of(partition)).get(partition);
-            eventually().pollInSameThread().until(() -> {
-                consumer.poll(Duration.ofMillis(200)).forEach(record -> {
-                    if (record.key().equals(key)) {
-                        values.add(record.value());
-                    }
-                });
-                return consumer.position(partition) >= end;
-            });
+        try (deserializer) {
+            deserializer.configure(clientSettings(), false);
+            for (var record : kafka.records(topic)) {
+                T value = deserializer.deserialize(topic, record.headers(), record.value());
+                if (record.key().equals(key)) {
+                    values.add(value);
+                }
+            }
         }
         return values;
     }

@@ -2,19 +2,17 @@ package org.eeoutbox.tests.enterprise;
 
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.KafkaTopic;
 
 /** A Kafka broker with the example's topic, and one for {@link Worklog}. */
 final class OrdersTopic implements AutoCloseable {
@@ -64,14 +62,11 @@ final class OrdersTopic implements AutoCloseable {
     /** Reads the topic until it has seen these changes, and returns all that it has read. */
     List<String> awaitChanges(String... expected) {
         List<String> changes = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", kafka.bootstrapServers(), "auto.offset.reset", "earliest"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
-            consumer.assign(List.of(new TopicPartition("orders", 0)));
+        try (KafkaTopic topic = kafka.topic("orders")) {
             await().atMost(EarServer.TIMEOUT).pollInSameThread().until(() -> {
-                consumer.poll(Duration.ofMillis(200))
-                        .forEach(record -> changes.add(record.value().replaceAll(".*\"change\":\"(\\w+).*", "$1")));
+                topic.poll()
+                        .forEach(record ->
+                                changes.add(KafkaTopic.text(record).replaceAll(".*\"change\":\"(\\w+).*", "$1")));
                 return changes.containsAll(List.of(expected));
             });
         }
