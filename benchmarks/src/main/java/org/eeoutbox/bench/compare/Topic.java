@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.Tally;
 
 /** What arrives in a topic. Not thread-safe. */
 final class Topic implements AutoCloseable {
@@ -103,14 +104,17 @@ final class Topic implements AutoCloseable {
      * @throws IllegalStateException if one is missing, and nothing new comes for so long
      */
     int outOfOrder(int events, Duration patience) {
-        Deliveries deliveries = new Deliveries();
+        Tally deliveries = new Tally();
         consumer.assign(partitions);
         begin.forEach(consumer::seek);
         long last = System.nanoTime();
         while (deliveries.events() < events) {
             ConsumerRecords<byte[], byte[]> found = consumer.poll(POLL);
-            found.forEach(
-                    one -> deliveries.add(new String(one.key(), StandardCharsets.UTF_8), Payloads.number(one.value())));
+            for (var one : found) {
+                String aggregate = new String(one.key(), StandardCharsets.UTF_8);
+                int number = Payloads.number(one.value());
+                deliveries.add(aggregate, Map.entry(aggregate, number), number + 1L);
+            }
             if (!found.isEmpty()) {
                 last = System.nanoTime();
             } else if (System.nanoTime() - last > patience.toNanos()) {
@@ -118,7 +122,7 @@ final class Topic implements AutoCloseable {
                         name + " got copies, but only " + deliveries.events() + " of " + events + " events.");
             }
         }
-        return deliveries.late();
+        return deliveries.count(Tally.Arrival.LATE);
     }
 
     @Override

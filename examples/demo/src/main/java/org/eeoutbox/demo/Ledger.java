@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.eeoutbox.lab.Tally;
+import org.eeoutbox.lab.Tally.Arrival;
 
 /**
  * Compares what was confirmed with what arrived. An order whose request failed may have been stored or not; its event
@@ -19,18 +21,21 @@ final class Ledger {
     private final Map<UUID, Placement> placed = new HashMap<>();
     private final Map<String, List<Delivery>> firsts = new LinkedHashMap<>();
     private final Map<UUID, Delivery> byOrder = new HashMap<>();
-    private final Set<String> eventIds = new HashSet<>();
+    private final Tally tally = new Tally();
+    private final Set<String> outOfSequence = new HashSet<>();
     private Map<UUID, Integer> effects = Map.of();
-    private int duplicates;
 
     synchronized void placed(Placement placement) {
         placed.put(placement.orderId(), placement);
     }
 
     synchronized void delivered(Delivery delivery) {
-        if (!eventIds.add(delivery.eventId())) {
-            duplicates++;
+        Arrival arrival = tally.add(delivery.customer(), delivery.eventId(), delivery.sequence());
+        if (arrival == Arrival.REPEATED) {
             return;
+        }
+        if (arrival != Arrival.NEXT) {
+            outOfSequence.add(delivery.eventId());
         }
         firsts.computeIfAbsent(delivery.customer(), customer -> new ArrayList<>())
                 .add(delivery);
@@ -65,7 +70,7 @@ final class Ledger {
             outOfOrder += outOfOrder(customer.getValue());
             // A missing order is also a gap, unless nothing came after it: the same loss is not counted twice.
             Integer unseen = missing.remove(customer.getKey());
-            lost += Math.max(gaps(customer.getValue()), unseen == null ? 0 : unseen);
+            lost += Math.max(tally.lost(customer.getKey()), unseen == null ? 0 : unseen);
         }
         lost += missing.values().stream().mapToInt(Integer::intValue).sum();
         int delivered = (int) placed.values().stream().filter(this::arrived).count();
@@ -73,7 +78,7 @@ final class Ledger {
         return new Verdict(
                 placed.size(),
                 delivered,
-                duplicates,
+                tally.count(Arrival.REPEATED),
                 outOfOrder,
                 lost,
                 percentile(latencies, 50),
@@ -90,25 +95,16 @@ final class Ledger {
     /** Counts the deliveries that do not continue the sequence, or that come before an order placed earlier. */
     private int outOfOrder(List<Delivery> deliveries) {
         int count = 0;
-        long highest = 0;
         int latest = -1;
         for (Delivery delivery : deliveries) {
             Placement placement = placed.get(delivery.orderId());
             int index = placement == null ? latest : placement.index();
-            if (delivery.sequence() != highest + 1 || index < latest) {
+            if (outOfSequence.contains(delivery.eventId()) || index < latest) {
                 count++;
             }
-            highest = Math.max(highest, delivery.sequence());
             latest = Math.max(latest, index);
         }
         return count;
-    }
-
-    private static int gaps(List<Delivery> deliveries) {
-        Set<Long> seen = new HashSet<>();
-        deliveries.forEach(delivery -> seen.add(delivery.sequence()));
-        long highest = seen.stream().mapToLong(Long::longValue).max().orElse(0);
-        return (int) (highest - seen.size());
     }
 
     private List<Double> latencies() {

@@ -9,8 +9,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +25,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.jpa.capture.Captured;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.Tally;
 import org.eeoutbox.tests.debezium.Connector.Received;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,15 +195,13 @@ class DebeziumIT {
     }
 
     private void firstDeliveriesAreInOrder() {
-        Map<String, Received> first = new LinkedHashMap<>();
-        connector.received().forEach(event -> first.putIfAbsent(event.headers().get("ce_id"), event));
-        Map<String, Long> last = new HashMap<>();
-        for (Received event : first.values()) {
-            long sequence = Long.parseLong(event.headers().get("ce_sequence"));
-            assertThat(sequence).isEqualTo(last.getOrDefault(event.key(), 0L) + 1);
-            last.put(event.key(), sequence);
+        Tally tally = new Tally();
+        for (Received event : connector.received()) {
+            Map<String, String> headers = event.headers();
+            tally.add(event.key(), headers.get("ce_id"), Long.parseLong(headers.get("ce_sequence")));
         }
-        assertThat(last).hasSize(AGGREGATES);
+        assertThat(tally).matches(Tally::isInOrder, "in order");
+        assertThat(tally.aggregates()).isEqualTo(AGGREGATES);
     }
 
     private void awaitRemoval(int events) {

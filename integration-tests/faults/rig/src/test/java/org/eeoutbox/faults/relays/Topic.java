@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,6 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.lab.Tally;
 import org.eeoutbox.relay.engine.Publisher;
 
 /** A broker in the test's hands, for several relays: it keeps who has sent what, and answers after a while. Thread-safe. */
@@ -79,16 +79,13 @@ final class Topic implements AutoCloseable {
 
     /** Whether no event of an aggregate came before one with a smaller sequence, but for duplicates. */
     boolean isInOrder() {
-        Map<String, Long> last = new HashMap<>();
+        Tally tally = new Tally();
         for (Sent sent : taken()) {
-            String aggregate = sent.event().message().aggregateId();
-            long sequence = sent.event().sequence().orElse(0);
-            if (sequence > last.getOrDefault(aggregate, 0L) + 1) {
-                return false;
-            }
-            last.merge(aggregate, sequence, Math::max);
+            OutboxEvent event = sent.event();
+            tally.add(
+                    event.message().aggregateId(), event.id(), event.sequence().orElse(0));
         }
-        return true;
+        return tally.count(Tally.Arrival.EARLY) == 0;
     }
 
     @Override

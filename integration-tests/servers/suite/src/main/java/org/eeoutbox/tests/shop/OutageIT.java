@@ -15,17 +15,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.LongStream;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.KafkaTopic;
+import org.eeoutbox.lab.Tally;
 import org.eeoutbox.tests.Lab;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -107,15 +105,12 @@ class OutageIT {
         assertThat(count).isPositive();
         topic.await(record -> id.equals(record.key())
                 && KafkaTopic.headers(record).get("ce_sequence").equals(Long.toString(count)));
-        Set<String> seen = new HashSet<>();
-        List<Long> firstDeliveries = topic.recordsOf(id).stream()
+        Tally tally = new Tally();
+        topic.recordsOf(id).stream()
                 .map(KafkaTopic::headers)
-                .filter(headers -> seen.add(headers.get("ce_id")))
-                .map(headers -> Long.valueOf(headers.get("ce_sequence")))
-                .toList();
-        assertThat(firstDeliveries)
-                .containsExactlyElementsOf(
-                        LongStream.rangeClosed(1, count).boxed().toList());
+                .forEach(headers -> tally.add(id, headers.get("ce_id"), Long.parseLong(headers.get("ce_sequence"))));
+        assertThat(tally).matches(Tally::isInOrder, "in order");
+        assertThat((long) tally.events()).isEqualTo(count);
     }
 
     /** Places orders one after the other; every one of them must succeed. */
