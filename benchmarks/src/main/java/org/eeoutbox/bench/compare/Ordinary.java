@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.eeoutbox.bench.compare.OrdinaryApplication.Version;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Postgres;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ final class Ordinary implements Callable<Integer> {
                 }
             }
             boolean payara = name.equals(PAYARA);
-            try (OrdinaryServer server = payara
+            try (AppServer server = payara
                     ? OrdinaryServer.payara(directory, postgres, applications)
                     : OrdinaryServer.wildFly(directory, postgres, applications)) {
                 return new OrdinaryRounds(payara ? "Payara, EclipseLink" : "WildFly, Hibernate", server, applications)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.eeoutbox.bench.Spread;
+import org.eeoutbox.lab.AppServer;
 import org.jspecify.annotations.NullMarked;
 
 /** The measurements of {@code bin/bench ordinary} on one server. */
@@ -44,7 +45,7 @@ final class OrdinaryRounds {
         }
     }
 
-    private final OrdinaryServer server;
+    private final AppServer server;
     private final List<OrdinaryApplication> applications;
     private final List<Case> cases = new ArrayList<>();
     private final Table trips;
@@ -54,7 +55,7 @@ final class OrdinaryRounds {
     private final Table profile;
 
     /** Today's applications come first. */
-    OrdinaryRounds(String name, OrdinaryServer server, List<OrdinaryApplication> applications) {
+    OrdinaryRounds(String name, AppServer server, List<OrdinaryApplication> applications) {
         this.server = server;
         this.applications = applications;
         trips = new Table(name + ": round trips", "what");

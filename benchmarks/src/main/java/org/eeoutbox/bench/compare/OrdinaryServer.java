@@ -1,24 +1,24 @@
 package org.eeoutbox.bench.compare;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.WildFly;
 import org.jspecify.annotations.NullMarked;
 
-/** A running server with the C1 compiler only, whose pools validate each connection as docs/servers.md advises. */
+/** Starts a server with the C1 compiler only, whose pools validate each connection as docs/servers.md advises. */
 @NullMarked
-record OrdinaryServer(URI uri, List<Long> pids, Runnable stop) implements AutoCloseable {
+final class OrdinaryServer {
+    private OrdinaryServer() {}
 
-    static OrdinaryServer payara(Path directory, Postgres postgres, List<OrdinaryApplication> applications)
+    static AppServer payara(Path directory, Postgres postgres, List<OrdinaryApplication> applications)
             throws IOException {
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .quickStart()
@@ -41,23 +41,23 @@ record OrdinaryServer(URI uri, List<Long> pids, Runnable stop) implements AutoCl
             server.kill();
             throw e;
         }
-        return new OrdinaryServer(server.uri(), List.of(server.pid()), server::kill);
+        return server;
     }
 
-    static OrdinaryServer wildFly(Path directory, Postgres postgres, List<OrdinaryApplication> applications)
+    static AppServer wildFly(Path directory, Postgres postgres, List<OrdinaryApplication> applications)
             throws IOException {
         WildFly builder = WildFly.in(directory);
         for (OrdinaryApplication each : applications) {
             String dataSource = "java:/jdbc/" + each.name();
-            builder.dataSource(dataSource, each.url(), postgres.user(), postgres.password(), "max-pool-size=32", WildFly.VALIDATING)
-.deploy(each.assemble(directory, dataSource));
+            builder.dataSource(
+                            dataSource,
+                            each.url(),
+                            postgres.user(),
+                            postgres.password(),
+                            "max-pool-size=32",
+                            WildFly.VALIDATING)
+                    .deploy(each.assemble(directory, dataSource));
         }
-        ServerProcess server = builder.start();
-        return new OrdinaryServer(server.uri(), server.pids(), server::close);
-    }
-
-    @Override
-    public void close() {
-        stop.run();
+        return builder.start();
     }
 }

@@ -3,9 +3,9 @@ package org.eeoutbox.jms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.ServerProcess;
 
 class LibertyIT extends ServerContract {
     @Override
@@ -14,7 +14,7 @@ class LibertyIT extends ServerContract {
     }
 
     @Override
-    ServerProcess start(Path directory, Path war) throws IOException {
+    AppServer start(Path directory, Path war) throws IOException {
         String serverXml = Files.readString(RESOURCES.resolve("server.xml"));
         return OpenLiberty.in(directory)
                 .serverXml(

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.GlassFishDomain;
-import org.eeoutbox.lab.ServerProcess;
 import org.junit.jupiter.api.Test;
 
 class PayaraServerIT extends ServerContract {
     @Override
-    ServerProcess start(Path directory, Path war) throws IOException {
+    AppServer start(Path directory, Path war) throws IOException {
         GlassFishDomain server = GlassFishDomain.payaraServer(directory);
         QUEUES.forEach(name -> server.asadmin(resource("Queue", name)));
         server.systemProperty("imq.autocreate.destination.maxBytesPerMsg", "10000")

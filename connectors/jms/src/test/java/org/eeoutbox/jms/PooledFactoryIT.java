@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.Http;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterAll;
@@ -62,7 +62,7 @@ class PooledFactoryIT {
             outbox.consumer.parcels.on-failure=quarantine
             """;
 
-    private static ServerProcess server;
+    private static AppServer server;
 
     @BeforeAll
     static void deploy(@TempDir Path directory) throws IOException {

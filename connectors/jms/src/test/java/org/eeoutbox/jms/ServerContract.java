@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.Http;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,10 +36,10 @@ abstract class ServerContract {
     static final Path QUICKSTART = Path.of("../../integration-tests/servers/quickstart/target/shop.war");
     static final Path LOCAL_STARTER = Path.of("../../integration-tests/servers/quickstart-local/target/shop.war");
 
-    private ServerProcess server;
+    private AppServer server;
 
     /** Creates the queues and the topic "news", each bound as jms/NAME. */
-    abstract ServerProcess start(Path directory, Path war) throws IOException;
+    abstract AppServer start(Path directory, Path war) throws IOException;
 
     boolean needsLibrary(String jar) {
         return jar.matches("(outbox-(api|jpa|ejb-relay)|uuid-creator)-.*");

@@ -2,12 +2,12 @@ package org.eeoutbox.jms;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
 
 class WildFlyIT extends ServerContract {
     @Override
-    ServerProcess start(Path directory, Path war) throws IOException {
+    AppServer start(Path directory, Path war) throws IOException {
         String broker = "/subsystem=messaging-activemq/server=default/";
         WildFly server = WildFly.in(directory).configuration("standalone-full.xml");
         if (hasReactiveMessaging()) {

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -79,7 +81,7 @@ public final class GlassFishDomain {
     }
 
     /** Starts the server and waits for its commands and deployments; throws if one fails. */
-    public ServerProcess start() throws IOException {
+    public AppServer start() throws IOException {
         bindListeners();
         bindOpenMq();
         xml.save();
@@ -96,7 +98,7 @@ public final class GlassFishDomain {
             server.close();
             throw new IOException(e.getMessage() + "\nThe server's log is " + server.log(), e);
         }
-        return new ServerProcess(server, httpPort, server.log());
+        return new Running(server);
     }
 
     /** Runs one asadmin command on the started server and returns its output; throws if it fails. */
@@ -142,5 +144,34 @@ public final class GlassFishDomain {
                         "jakarta.jms.ConnectionFactory"));
         xml.add("//resources", "connector-resource", Map.of("jndi-name", factory, "pool-name", pool));
         xml.add("//servers/server", "resource-ref", Map.of("ref", factory));
+    }
+
+    private final class Running extends ServerProcess {
+        private final Set<Path> deployed = new HashSet<>();
+
+        Running(Command command) {
+            super(command, httpPort, command.log());
+        }
+
+        @Override
+        public boolean tryDeploy(Path archive) {
+            try {
+                run(
+                        "deploy",
+                        "--name=" + archive.getFileName(),
+                        archive.toAbsolutePath().toString());
+            } catch (IOException refused) {
+                return false;
+            }
+            deployed.add(archive.getFileName());
+            return true;
+        }
+
+        @Override
+        public void undeploy(Path archive) throws IOException {
+            if (deployed.remove(archive.getFileName())) {
+                run("undeploy", archive.getFileName().toString());
+            }
+        }
     }
 }

@@ -42,6 +42,22 @@ public final class OpenLiberty {
                 .replace("</featureManager>", "<feature>mpReactiveMessaging-3.0</feature></featureManager>"));
     }
 
+    /** Adds a PostgreSQL data source with Liberty's defaults, and the driver. */
+    public OpenLiberty dataSource(String jndiName, String url, String user, String password) throws IOException {
+        Path file = config.resolve("configDropins/defaults/" + jndiName.replace('/', '-') + ".xml");
+        Files.writeString(Directories.createParent(file), """
+                <server>
+                  <library id="postgresql"><file id="driver" name="%s"/></library>
+                  <dataSource jndiName="%s">
+                    <jdbcDriver libraryRef="postgresql"/>
+                    <properties.postgresql URL="%s" user="%s" password="%s"/>
+                  </dataSource>
+                </server>
+                """.formatted(
+                        DatabaseProduct.POSTGRESQL.driverJar(), jndiName, url, user, password));
+        return this;
+    }
+
     /** Copies a file to a name relative to {@code server.config.dir}. */
     public OpenLiberty file(String name, Path source) throws IOException {
         Files.copy(source, Directories.createParent(config.resolve(name)));
@@ -56,12 +72,12 @@ public final class OpenLiberty {
 
     /** Deploys an application at the start. */
     public OpenLiberty deploy(Path archive) throws IOException {
-        applications.add(archive.getFileName().toString().replaceFirst("\\.\\w+$", ""));
+        applications.add(name(archive));
         return file("dropins/" + archive.getFileName(), archive);
     }
 
     /** Starts the server and waits for its deployments; throws if one fails. */
-    public ServerProcess start() throws IOException {
+    public AppServer start() throws IOException {
         int port = Ports.choose(0);
         Files.writeString(
                 Directories.createParent(config.resolve("configDropins/overrides/http.xml")), """
@@ -76,6 +92,39 @@ public final class OpenLiberty {
             server.awaitOutput("CWWKZ0001I.* " + Pattern.quote(application) + " ", FAILED);
         }
         server.awaitOutput("CWWKO0219I.*defaultHttpEndpoint", FAILED);
-        return new ServerProcess(server, port, config.resolve("logs/messages.log"));
+        return new Running(server, port);
+    }
+
+    private static String name(Path archive) {
+        return archive.getFileName().toString().replaceFirst("\\.\\w+$", "");
+    }
+
+    private final class Running extends ServerProcess {
+        Running(Command command, int port) {
+            super(command, port, config.resolve("logs/messages.log"));
+        }
+
+        @Override
+        public boolean tryDeploy(Path archive) throws IOException {
+            int from = logText().length();
+            drop(archive, dropIn(archive));
+            return awaitLog(from, "CWWKZ00(01I|03I|02E|04E|12I)").matches("CWWKZ000[13]I");
+        }
+
+        @Override
+        public void undeploy(Path archive) throws IOException {
+            String log = logText();
+            Files.delete(dropIn(archive));
+            // The removal of an application that has failed leaves no message.
+            if (Pattern.compile("CWWKZ000[13]I.* " + Pattern.quote(name(archive)) + " ")
+                    .matcher(log)
+                    .find()) {
+                awaitLog(log.length(), "CWWKZ0009I");
+            }
+        }
+
+        private Path dropIn(Path archive) {
+            return config.resolve("dropins").resolve(archive.getFileName());
+        }
     }
 }

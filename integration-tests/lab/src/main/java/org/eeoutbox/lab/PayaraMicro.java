@@ -5,7 +5,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +15,7 @@ import java.util.function.Function;
  * A Payara Micro server in a JVM of its own, without clustering. {@link #start()} after {@link #stop()} or
  * {@link #kill()} runs it again with identical arguments. Not thread-safe.
  */
-public final class PayaraMicro implements AutoCloseable {
+public final class PayaraMicro implements AppServer {
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration DEPLOYMENT_TIMEOUT = Duration.ofMinutes(5);
@@ -45,20 +44,12 @@ public final class PayaraMicro implements AutoCloseable {
         return new PayaraMicroBuilder();
     }
 
-    /**
-     * The server's HTTP address.
-     *
-     * @return a URI that ends with a slash
-     */
+    @Override
     public URI uri() {
         return URI.create("http://127.0.0.1:" + port + "/");
     }
 
-    /**
-     * The server's log.
-     *
-     * @return a file that all runs append to
-     */
+    @Override
     public Path log() {
         return directory.resolve("payara.log");
     }
@@ -68,6 +59,7 @@ public final class PayaraMicro implements AutoCloseable {
      *
      * @return the id of the present or the last run
      */
+    @Override
     public long pid() {
         return process.pid();
     }
@@ -135,25 +127,34 @@ public final class PayaraMicro implements AutoCloseable {
         tail.read(progress);
     }
 
-    /**
-     * Deploys an application on the running server, and waits for it. Needs {@link PayaraMicroBuilder#autodeploy()}.
-     *
-     * @param war an archive, whose name becomes the context root
-     * @throws IOException if it cannot be copied
-     */
+    /** Needs {@link PayaraMicroBuilder#autodeploy()}. Throws at the first error, without waiting for the cleanup. */
+    @Override
     public void deploy(Path war) throws IOException {
-        await(() -> Files.readString(log(), StandardCharsets.ISO_8859_1).contains(" ready in "), "start");
-        Path copy = Files.copy(war, directory.resolve("deploying.tmp"));
-        Files.move(copy, Directories.createParent(autodeployed(war, "")));
+        drop(war);
         await(() -> Files.exists(autodeployed(war, "_deployed")), "deploy " + war);
     }
 
-    /**
-     * Removes an application that {@link #deploy(Path)} has added, and waits until it has stopped.
-     *
-     * @param war the same archive
-     * @throws IOException if its copy cannot be deleted
-     */
+    /** Needs {@link PayaraMicroBuilder#autodeploy()}. */
+    @Override
+    public boolean tryDeploy(Path war) throws IOException {
+        drop(war);
+        Path deployed = autodeployed(war, "_deployed");
+        ServerProcess.await(
+                this,
+                "the deployment of " + war,
+                () -> Files.exists(deployed) || Files.exists(autodeployed(war, "_deployFailed")));
+        // Later waits must not report this deployment's errors.
+        tail = new LogTail(log());
+        return Files.exists(deployed);
+    }
+
+    private void drop(Path war) throws IOException {
+        await(() -> logText().contains(" ready in "), "start");
+        Path copy = Files.copy(war, directory.resolve("deploying.tmp"));
+        Files.move(copy, Directories.createParent(autodeployed(war, "")));
+    }
+
+    @Override
     public void undeploy(Path war) throws IOException {
         Files.delete(autodeployed(war, ""));
         await(() -> Files.exists(autodeployed(war, "_undeployed")), "undeploy " + war);
@@ -163,7 +164,7 @@ public final class PayaraMicro implements AutoCloseable {
         return directory.resolve("root/autodeploy").resolve(war.getFileName() + suffix);
     }
 
-    private void await(Condition done, String action) throws IOException {
+    private void await(ServerProcess.Condition done, String action) throws IOException {
         long deadline = System.nanoTime() + DEPLOYMENT_TIMEOUT.toNanos();
         while (!done.holds()) {
             tail.read(this::refuseFailure);
@@ -174,16 +175,12 @@ public final class PayaraMicro implements AutoCloseable {
         }
     }
 
-    private interface Condition {
-        boolean holds() throws IOException;
-    }
-
     /** Stops the server in good order. */
     public void stop() {
         process.stop();
     }
 
-    /** Kills the server with SIGKILL. */
+    @Override
     public void kill() {
         process.kill();
     }

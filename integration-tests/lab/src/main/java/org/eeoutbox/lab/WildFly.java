@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Sets up and starts a WildFly on free loopback ports. Not thread-safe. */
@@ -76,7 +77,8 @@ public final class WildFly {
         List<String> all = new ArrayList<>(List.of(attributes));
         all.add("jndi-name=%s, driver-name=%s".formatted(jndiName, product.id()));
         all.add("connection-url=\"%s\", user-name=%s, password=%s".formatted(url, user, password));
-        return driver(product).cli("/subsystem=datasources/data-source=" + name + ":add(" + String.join(", ", all) + ")");
+        return driver(product)
+                .cli("/subsystem=datasources/data-source=" + name + ":add(" + String.join(", ", all) + ")");
     }
 
     /** Adds CLI commands, one per line, that change the configuration before the start. */
@@ -103,8 +105,13 @@ public final class WildFly {
         return this;
     }
 
+    /** Scans for deployments every 300 ms instead of every 5 s, for tests that deploy to the running server. */
+    public WildFly scanOften() {
+        return cli("/subsystem=deployment-scanner/scanner=default:write-attribute(name=scan-interval, value=300)");
+    }
+
     /** Starts the server and waits for its deployments; throws if one fails. */
-    public ServerProcess start() throws IOException {
+    public AppServer start() throws IOException {
         if (!commands.isEmpty() || !drivers.isEmpty()) {
             apply(script(configuration));
         }
@@ -116,7 +123,7 @@ public final class WildFly {
         }
         Command server = Command.start(home, List.of("bin/standalone.sh", "-c", configuration, "--properties=" + file));
         server.awaitOutput("WFLYSRV0025", "WFLYSRV0026");
-        return new ServerProcess(server, port, server.log());
+        return new Running(server, port);
     }
 
     /**
@@ -147,7 +154,8 @@ public final class WildFly {
     private void apply(String script) throws IOException {
         // "module add" refuses to replace a module that an earlier run has left.
         for (DatabaseProduct product : drivers) {
-            Directories.delete(home.resolve("modules").resolve(DriverModule.of(product).name().replace('.', '/')));
+            Directories.delete(home.resolve("modules")
+                    .resolve(DriverModule.of(product).name().replace('.', '/')));
         }
         runScript(Files.writeString(home.resolve("setup.cli"), script));
     }
@@ -155,9 +163,11 @@ public final class WildFly {
     private record DriverModule(String name, String dependencies) {
         static DriverModule of(DatabaseProduct product) {
             return switch (product) {
-                case POSTGRESQL -> new DriverModule("org.postgresql", "java.security.sasl,java.xml,jdk.net,jakarta.transaction.api");
+                case POSTGRESQL ->
+                    new DriverModule("org.postgresql", "java.security.sasl,java.xml,jdk.net,jakarta.transaction.api");
                 case MARIADB -> new DriverModule("org.mariadb", "java.transaction.xa,java.logging,jdk.net,org.slf4j");
-                case MYSQL -> new DriverModule("com.mysql", "java.security.sasl,java.xml,java.transaction.xa,java.logging");
+                case MYSQL ->
+                    new DriverModule("com.mysql", "java.security.sasl,java.xml,java.transaction.xa,java.logging");
             };
         }
 
@@ -177,5 +187,38 @@ public final class WildFly {
         xml.choosePorts("//socket-binding[@port]", "port");
         xml.set("//socket-binding[@name='http']", "port", http);
         xml.save();
+    }
+
+    private final class Running extends ServerProcess {
+        Running(Command command, int port) {
+            super(command, port, command.log());
+        }
+
+        @Override
+        public boolean tryDeploy(Path archive) throws IOException {
+            drop(archive, file(archive, ""));
+            await(this, "the deployment of " + archive, () -> has(archive, ".deployed") || has(archive, ".failed"));
+            return has(archive, ".deployed");
+        }
+
+        @Override
+        public void undeploy(Path archive) throws IOException {
+            boolean started = has(archive, ".deployed");
+            Files.delete(file(archive, ""));
+            await(
+                    this,
+                    "the removal of " + archive,
+                    () -> (!started || has(archive, ".undeployed"))
+                            && Stream.of(".deployed", ".failed", ".isundeploying")
+                                    .noneMatch(marker -> has(archive, marker)));
+        }
+
+        private boolean has(Path archive, String marker) {
+            return Files.exists(file(archive, marker));
+        }
+
+        private Path file(Path archive, String marker) {
+            return home.resolve("standalone/deployments").resolve(archive.getFileName() + marker);
+        }
     }
 }

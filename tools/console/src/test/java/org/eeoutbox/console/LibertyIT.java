@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.ServerProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class LibertyIT extends ServerContract {
     </basicRegistry>
     """.formatted(Client.PASSWORD);
 
-    private ServerProcess server;
+    private AppServer server;
 
     private static OpenLiberty liberty(Path directory, String security) throws IOException {
         return OpenLiberty.in(directory)
@@ -61,7 +61,7 @@ class LibertyIT extends ServerContract {
 
     @Test
     void withoutTheSecurityFeatureItIsClosed(@TempDir Path directory) throws IOException {
-        try (ServerProcess unsecured = liberty(directory, "").start()) {
+        try (AppServer unsecured = liberty(directory, "").start()) {
             assertClosed(unsecured.uri());
         }
     }

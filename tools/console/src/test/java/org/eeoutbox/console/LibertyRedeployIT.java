@@ -1,20 +1,18 @@
 package org.eeoutbox.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.ServerProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +27,7 @@ class LibertyRedeployIT {
     @Test
     void theServersRegistryLeaksNoClassLoaderWhereJakartaSecurityDoes() throws Exception {
         Path options = Files.writeString(directory.resolve("jvm.options"), "-XX:SoftRefLRUPolicyMSPerMB=0\n");
-        try (ServerProcess server = OpenLiberty.in(directory)
+        try (AppServer server = OpenLiberty.in(directory)
                 .serverXml(Files.readString(ShopWar.EXAMPLE.resolve("server.xml"))
                         .replace("</server>", LibertyIT.SECURITY + "</server>"))
                 .reactiveMessaging()
@@ -50,34 +48,18 @@ class LibertyRedeployIT {
         }
     }
 
-    private void redeploy(ServerProcess server, Path war, String user) throws IOException {
-        Path dropins = Files.createDirectories(server.log().getParent().resolveSibling("dropins"));
+    private void redeploy(AppServer server, Path war, String user) throws IOException {
         for (int i = 0; i < DEPLOYMENTS; i++) {
-            long started = logged(server, "CWWKZ0001I");
-            Path deployed = Files.move(
-                    Files.copy(war, directory.resolve("next.war")),
-                    dropins.resolve("shop.war"),
-                    StandardCopyOption.ATOMIC_MOVE);
-            await().atMost(ServerContract.TIMEOUT).until(() -> logged(server, "CWWKZ0001I") > started);
-
+            server.deploy(war);
             Client operator = new Client(server.uri().resolve("/shop/outbox-console/"), user);
             operator.api("resume", Map.of("channel", "payments", "reason", "test"));
             assertThat(operator.get("audit").text()).contains(user + " resume");
 
-            long stopped = logged(server, "CWWKZ0009I");
-            Files.delete(deployed);
-            await().atMost(ServerContract.TIMEOUT).until(() -> logged(server, "CWWKZ0009I") > stopped);
+            server.undeploy(war);
         }
     }
 
-    private static long logged(ServerProcess server, String code) throws IOException {
-        return new String(Files.readAllBytes(server.log()), UTF_8)
-                .lines()
-                .filter(line -> line.contains(code))
-                .count();
-    }
-
-    private long loadedCopies(ServerProcess server) throws IOException {
+    private long loadedCopies(AppServer server) throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         String pid = Long.toString(server.pid());
         String servlet = ConsoleServlet.class.getName();

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WildFlyIT extends ServerContract {
 
-    private ServerProcess server;
+    private AppServer server;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,7 +21,7 @@ class WildFlyTenantsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @AutoClose
-    private static ServerProcess server;
+    private static AppServer server;
 
     private final Client admin = as("admin");
 

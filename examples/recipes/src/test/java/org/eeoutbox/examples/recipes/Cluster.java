@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 
@@ -72,7 +72,7 @@ final class Cluster implements AutoCloseable {
                 .deploy(fast.path(), "/recipes")
                 .start();
         stops.push(payara::close);
-        ServerProcess wildFly = WildFly.in(directory.resolve("wildfly"))
+        AppServer wildFly = WildFly.in(directory.resolve("wildfly"))
                 .dataSource("java:/jdbc/shop", postgres.jdbcUrl(), postgres.user(), postgres.password())
                 .cli("/subsystem=datasources/data-source=shop/connection-properties=ApplicationName:add(value=wildfly)")
                 .deploy(war(directory, webhook).path())

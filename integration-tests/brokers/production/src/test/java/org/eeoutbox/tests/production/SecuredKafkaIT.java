@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.WildFly;
 import org.eeoutbox.tests.production.app.Billing;
 import org.eeoutbox.tests.production.app.Orders;
@@ -93,7 +93,7 @@ class SecuredKafkaIT {
                 .reactiveMessaging()
                 .systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(wildFly::systemProperty);
-        try (ServerProcess server = wildFly.deploy(war(login, name, shop).forWildFly(directory.resolve(name)))
+        try (AppServer server = wildFly.deploy(war(login, name, shop).forWildFly(directory.resolve(name)))
                 .start()) {
             assertDelivers(server, shop);
         }
@@ -110,7 +110,7 @@ class SecuredKafkaIT {
                 .file("postgresql.jar", postgres.product().driverJar())
                 .systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(liberty::systemProperty);
-        try (ServerProcess server = liberty.deploy(war(login, name, shop).forOpenLiberty(directory.resolve(name)))
+        try (AppServer server = liberty.deploy(war(login, name, shop).forOpenLiberty(directory.resolve(name)))
                 .start()) {
             assertDelivers(server, shop);
         }
@@ -131,7 +131,7 @@ class SecuredKafkaIT {
         return new ShopWar("shop", shop.jdbcUrl(), kafka.settings(login, name), List.of(Orders.class, Billing.class));
     }
 
-    private static void assertDelivers(ServerProcess server, Shop shop) throws Exception {
+    private static void assertDelivers(AppServer server, Shop shop) throws Exception {
         assertThat(Shop.change(server.uri().resolve("shop/"), 5)).isEqualTo(204);
         shop.awaitEffects();
         assertCleanLog(server.log());

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.WildFly;
 import org.eeoutbox.tests.production.app.Billing;
 import org.eeoutbox.tests.production.app.Orders;
@@ -49,8 +49,7 @@ class WildFlyKafkaClientIT {
                     mp.messaging.incoming.orders-loopback.bootstrap.servers=%1$s
                     """.formatted(kafka.bootstrapServers());
             ShopWar war = new ShopWar("shop", shop.jdbcUrl(), config, List.of(Orders.class, Billing.class));
-            try (ServerProcess server =
-                    wildFly.deploy(war.forWildFly(directory)).start()) {
+            try (AppServer server = wildFly.deploy(war.forWildFly(directory)).start()) {
                 assertThat(Shop.change(server.uri().resolve("/shop/"), 3)).isEqualTo(204);
 
                 shop.awaitEffects();

@@ -31,11 +31,11 @@ abstract class EarContract extends EarFixture {
     @Tag("smoke")
     void eventsOfEveryModuleTakeEffectOnceAcrossARedeployment() throws Exception {
         Archive ear = example.local("outbox.attempts.max=1000\noutbox.attempts.max-delay=1s\n");
-        int from = server.log().length();
+        int from = server.process().logText().length();
         deploy(NAME, ear);
         assertEachChangeIsJournaledOnce("first");
         assertThat(Pattern.compile("OUTBOX-200")
-                        .matcher(server.log().substring(from))
+                        .matcher(server.process().logText().substring(from))
                         .results())
                 .as("relays")
                 .hasSize(1);

@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -42,7 +43,8 @@ abstract class EarFixture {
     @AutoClose
     private Postgres database;
 
-    private String deployed;
+    private Path directory;
+    private Path deployed;
     private int refusals;
 
     EarFixture(Launcher launcher) {
@@ -51,6 +53,7 @@ abstract class EarFixture {
 
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+        this.directory = directory;
         database = Postgres.builder().fsync(false).start();
         server = launcher.start(directory, database);
     }
@@ -58,34 +61,37 @@ abstract class EarFixture {
     @AfterEach
     void undeploy() throws IOException {
         if (deployed != null) {
-            String name = deployed;
+            Path file = deployed;
             deployed = null;
-            server.undeploy(name);
+            server.process().undeploy(file);
         }
     }
 
     void deploy(String name, Archive archive) throws IOException {
-        deployed = name;
-        assertThat(server.deploy(name, archive))
-                .as("deployed; see %s", server.process.log())
+        assertThat(tryDeploy(name, archive))
+                .as("deployed; see %s", server.process().log())
                 .isTrue();
     }
 
     /** Each gets a name of its own, since GlassFish keeps parts of a failed deployment. */
     void assertRefused(String extension, Archive archive, String... messages) throws IOException {
-        int from = server.log().length();
-        deployed = "refused" + ++refusals + extension;
-        assertThat(server.deploy(deployed, archive))
-                .as("deployed; see %s", server.process.log())
+        int from = server.process().logText().length();
+        assertThat(tryDeploy("refused" + ++refusals + extension, archive))
+                .as("deployed; see %s", server.process().log())
                 .isFalse();
         for (String message : messages) {
-            server.awaitLog(from, message);
+            server.process().awaitLog(from, message);
         }
         undeploy();
     }
 
+    private boolean tryDeploy(String name, Archive archive) throws IOException {
+        deployed = Files.write(directory.resolve(name), archive.bytes());
+        return server.process().tryDeploy(deployed);
+    }
+
     int post(String path) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(server.process.uri().resolve(path))
+        return send(HttpRequest.newBuilder(server.process().uri().resolve(path))
                         .POST(HttpRequest.BodyPublishers.noBody()))
                 .statusCode();
     }
@@ -96,7 +102,7 @@ abstract class EarFixture {
 
     String getAsOperator(String path) throws IOException, InterruptedException {
         byte[] login = (EarServer.USER + ":" + EarServer.PASSWORD).getBytes(StandardCharsets.UTF_8);
-        return send(HttpRequest.newBuilder(server.process.uri().resolve(path))
+        return send(HttpRequest.newBuilder(server.process().uri().resolve(path))
                         .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login)))
                 .body();
     }

@@ -1,14 +1,12 @@
 package org.eeoutbox.tests.enterprise;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ServerProcess;
 
-final class LibertyServer extends EarServer {
+final class LibertyServer {
     private static final String SERVER = """
             <server>
               <featureManager>
@@ -21,11 +19,6 @@ final class LibertyServer extends EarServer {
                 <feature>restfulWS-3.1</feature>
                 <feature>servlet-6.0</feature>
               </featureManager>
-              <library id="postgresql"><file name="%s"/></library>
-              <dataSource jndiName="jdbc/shop">
-                <jdbcDriver libraryRef="postgresql"/>
-                <properties.postgresql URL="%s" user="%s" password="%s"/>
-              </dataSource>
               %s
             </server>
             """;
@@ -51,11 +44,9 @@ final class LibertyServer extends EarServer {
               <queue id="orders"/>
             </messagingEngine>
             <jmsQueue jndiName="jms/orders"><properties.wasJms queueName="orders"/></jmsQueue>
-            """.formatted(USER, PASSWORD);
+            """.formatted(EarServer.USER, EarServer.PASSWORD);
 
-    private LibertyServer(Path directory, ServerProcess process) {
-        super(directory, process);
-    }
+    private LibertyServer() {}
 
     static EarServer start(Path directory, Postgres database) throws IOException {
         return start(directory, database, FULL);
@@ -66,33 +57,11 @@ final class LibertyServer extends EarServer {
     }
 
     private static EarServer start(Path directory, Postgres database, String more) throws IOException {
-        String xml = SERVER.formatted(
-                database.product().driverJar(), database.jdbcUrl(), database.user(), database.password(), more);
-        EarServer server = new LibertyServer(
-                directory, OpenLiberty.in(directory).serverXml(xml).start());
+        AppServer server = OpenLiberty.in(directory)
+                .serverXml(SERVER.formatted(more))
+                .dataSource("jdbc/shop", database.jdbcUrl(), database.user(), database.password())
+                .start();
         server.awaitLog(0, "CWWKF0011I");
-        return server;
-    }
-
-    @Override
-    boolean deploy(String name, Archive ear) throws IOException {
-        int from = log().length();
-        drop(ear, dropIn(name));
-        return awaitLog(from, "CWWKZ00(01I|03I|02E|04E|12I)").matches("CWWKZ000[13]I");
-    }
-
-    @Override
-    void undeploy(String name) throws IOException {
-        String log = log();
-        Files.delete(dropIn(name));
-        // The removal of an application that has failed leaves no message.
-        String started = "(?s).*CWWKZ000[13]I[^\\n]* " + Pattern.quote(name.replaceFirst("\\.\\w+$", "")) + " ";
-        if (Pattern.compile(started).matcher(log).lookingAt()) {
-            awaitLog(log.length(), "CWWKZ0009I");
-        }
-    }
-
-    private Path dropIn(String name) {
-        return process.log().getParent().resolveSibling("dropins").resolve(name);
+        return new EarServer(server);
     }
 }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.GlassFishDomain;
-import org.eeoutbox.lab.ServerProcess;
 import org.junit.jupiter.api.AutoClose;
 
 /** The contract on a server that asadmin manages. */
@@ -13,7 +13,7 @@ abstract class DomainContract extends ServerContract {
     GlassFishDomain domain;
 
     @AutoClose
-    private ServerProcess server;
+    private AppServer server;
 
     abstract GlassFishDomain install() throws IOException;
 

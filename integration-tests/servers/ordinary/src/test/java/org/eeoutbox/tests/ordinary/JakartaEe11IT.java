@@ -3,12 +3,13 @@ package org.eeoutbox.tests.ordinary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
 
 /** WildFly Preview, with Hibernate 7. */
 class JakartaEe11IT extends WildFlyIT {
     @Override
-    Server startServer(Path directory, List<Application> applications) throws IOException {
-        return Server.wildFly(WildFly.previewIn(directory), directory, applications, "");
+    AppServer startServer(Path directory, List<Application> applications) throws IOException {
+        return Servers.wildFly(WildFly.previewIn(directory), directory, applications, "");
     }
 }

@@ -3,11 +3,12 @@ package org.eeoutbox.tests.ordinary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.eeoutbox.lab.AppServer;
 
 class PayaraIT extends ShopContract {
     @Override
-    Server startServer(Path directory, List<Application> applications) throws IOException {
-        return Server.payara(directory, applications);
+    AppServer startServer(Path directory, List<Application> applications) throws IOException {
+        return Servers.payara(directory, applications);
     }
 
     @Override

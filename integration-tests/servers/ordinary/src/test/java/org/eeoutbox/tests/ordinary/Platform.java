@@ -1,11 +1,13 @@
 package org.eeoutbox.tests.ordinary;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterAll;
@@ -33,9 +35,9 @@ abstract class Platform {
     boolean sharedCache;
 
     private DatabaseServer databaseServer;
-    private Server server;
+    private AppServer server;
 
-    abstract Server startServer(Path directory, List<Application> applications) throws IOException;
+    abstract AppServer startServer(Path directory, List<Application> applications) throws IOException;
 
     DatabaseServer startDatabase() {
         return Postgres.builder().fsync(false).start();
@@ -58,14 +60,14 @@ abstract class Platform {
         }
         sharedCache = batches.hasSharedCache();
 
-        int start = server.log().size();
+        int start = log().size();
         for (int order = 1; order <= Channel.ORDERS.events; order++) {
             for (Application each : both()) {
                 each.fire(Channel.ORDERS, order, order);
             }
         }
         drain(List.of(Channel.ORDERS));
-        ordersLog = server.log().stream().skip(start).toList();
+        ordersLog = log().stream().skip(start).toList();
 
         List<Channel> healthy = Channel.backlogs();
         for (int i = 0; i < healthy.size(); i++) {
@@ -77,10 +79,19 @@ abstract class Platform {
         }
         drain(healthy);
         drain(List.of(Channel.FORWARDED));
-        healthyLog = server.log();
+        healthyLog = log();
         backlogLog = healthyLog.subList(start + ordersLog.size(), healthyLog.size());
 
         fire(List.of(Channel.CALLS_SINGLETON, Channel.DUPLICATES, Channel.CONFLICTS));
+    }
+
+    /** The lines of the log without colours. By default it has the levels from INFO up. */
+    private List<String> log() throws IOException {
+        return new String(Files.readAllBytes(server.log()), StandardCharsets.UTF_8)
+                .replaceAll("\\e\\[[\\d;]*m", "")
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
     }
 
     private void fire(List<Channel> channels) {
@@ -100,7 +111,7 @@ abstract class Platform {
     @AfterAll
     void stop() {
         if (server != null) {
-            server.stop().run();
+            server.kill();
         }
         if (databaseServer != null) {
             databaseServer.close();

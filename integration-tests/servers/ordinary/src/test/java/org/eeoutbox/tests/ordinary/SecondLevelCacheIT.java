@@ -3,6 +3,7 @@ package org.eeoutbox.tests.ordinary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
 
 /**
@@ -11,8 +12,8 @@ import org.eeoutbox.lab.WildFly;
  */
 class SecondLevelCacheIT extends WildFlyIT {
     @Override
-    Server startServer(Path directory, List<Application> applications) throws IOException {
-        return Server.wildFly(
+    AppServer startServer(Path directory, List<Application> applications) throws IOException {
+        return Servers.wildFly(
                 WildFly.in(directory),
                 directory,
                 applications,

@@ -2,14 +2,10 @@ package org.eeoutbox.tests.quickstart;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
-import org.eeoutbox.lab.Classpath;
-import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.PayaraMicro;
-import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.Test;
@@ -39,19 +35,13 @@ abstract class ConnectorContract {
 
     @Test
     void onPayaraMicro() throws Exception {
-        try (PayaraMicro server = PayaraMicro.builder()
-                .quickStart()
-                .directory(directory.resolve("server"))
-                .deploy(war(jar -> needsKafkaClient() || !jar.matches(".*(kafka|zstd|lz4|snappy).*")), "/shop")
-                .start()) {
-            ShopClient.of(server);
-            assertDeliversOnce(server.uri(), server.log());
-        }
+        Path war = war(jar -> needsKafkaClient() || !jar.matches(".*(kafka|zstd|lz4|snappy).*"));
+        Server.PAYARA_MICRO.run(war, directory, this::assertDeliversOnce);
     }
 
     @Test
     void onWildFly() throws Exception {
-        try (ServerProcess server = WildFly.in(directory)
+        try (AppServer server = WildFly.in(directory)
                 .reactiveMessaging()
                 .deploy(warWithoutSmallRye())
                 .start()) {
@@ -61,14 +51,7 @@ abstract class ConnectorContract {
 
     @Test
     void onOpenLiberty() throws Exception {
-        try (ServerProcess server = OpenLiberty.in(directory)
-                .serverXml(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml")))
-                .reactiveMessaging()
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
-                .deploy(warWithoutSmallRye())
-                .start()) {
-            assertDeliversOnce(server.uri(), server.log());
-        }
+        Server.LIBERTY_WITH_MESSAGING.run(warWithoutSmallRye(), directory, this::assertDeliversOnce);
     }
 
     private Path warWithoutSmallRye() throws IOException {

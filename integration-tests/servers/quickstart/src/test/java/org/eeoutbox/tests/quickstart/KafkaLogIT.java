@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
-import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +29,7 @@ class KafkaLogIT {
             kafka.createTopic("orders", 3);
             Path log;
             int beforeStop;
-            try (ServerProcess server = start(kafka, protocol)) {
+            try (AppServer server = start(kafka, protocol)) {
                 log = server.log();
                 ShopClient shop = new ShopClient(server.uri().resolve("shop/api/"));
                 order(shop, "1.11");
@@ -55,7 +53,7 @@ class KafkaLogIT {
         }
     }
 
-    private ServerProcess start(KafkaBroker kafka, String protocol) throws IOException {
+    private AppServer start(KafkaBroker kafka, String protocol) throws IOException {
         String logging = Files.readAllLines(GettingStarted.QUICKSTART.resolve("../../docs/brokers/kafka.md")).stream()
                 .filter(line -> line.startsWith("<logging "))
                 .findFirst()
@@ -66,10 +64,7 @@ class KafkaLogIT {
                         GettingStarted.CONFIG,
                         GettingStarted.kafkaConfig(kafka.bootstrapServers())
                                 + "\nmp.messaging.incoming.orders-loopback.group.protocol=" + protocol);
-        return OpenLiberty.in(directory)
-                .serverXml(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"))
-                        .replace("</server>", logging + "</server>"))
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
+        return Server.liberty(directory, xml -> xml.replace("</server>", logging + "</server>"))
                 .deploy(war.path())
                 .start();
     }

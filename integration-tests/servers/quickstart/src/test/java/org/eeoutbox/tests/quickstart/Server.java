@@ -5,12 +5,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.GlassFishDomain;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.PayaraMicro;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 
@@ -30,19 +31,11 @@ public enum Server {
 
     /** Deploys an archive that serves /shop, and stops the server after the check. */
     public void run(Path archive, Path directory, Check check) throws Exception {
-        if (this == PAYARA_MICRO) {
-            try (PayaraMicro server = PayaraMicro.builder()
-                    .quickStart()
-                    .directory(directory.resolve("server"))
-                    .deploy(archive, "/shop")
-                    .start()) {
-                ShopClient.of(server);
-                check.accept(server.uri(), server.log());
+        try (AppServer server = start(archive, directory)) {
+            if (server instanceof PayaraMicro micro) {
+                ShopClient.of(micro);
             }
-        } else {
-            try (ServerProcess server = start(archive, directory)) {
-                check.accept(server.uri(), server.log());
-            }
+            check.accept(server.uri(), server.log());
         }
     }
 
@@ -52,8 +45,7 @@ public enum Server {
         new ShopClient(server.resolve("shop/api/")).assertDeliversWithWarnings(log, warnings);
     }
 
-    private ServerProcess start(Path archive, Path directory) throws IOException {
-        String serverXml = Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
+    private AppServer start(Path archive, Path directory) throws IOException {
         return switch (this) {
             case PAYARA_SERVER ->
                 GlassFishDomain.payaraServer(directory).deploy(archive).start();
@@ -64,15 +56,23 @@ public enum Server {
                         .runScript(GettingStarted.QUICKSTART.resolve("wildfly.cli"))
                         .deploy(archive)
                         .start();
-            case LIBERTY -> liberty(serverXml, archive, directory).start();
+            case LIBERTY -> liberty(directory, xml -> xml).deploy(archive).start();
             case LIBERTY_WITH_MESSAGING ->
-                liberty(serverXml, archive, directory).reactiveMessaging().start();
-            case PAYARA_MICRO -> throw new IllegalStateException("Payara Micro is not a ServerProcess.");
+                liberty(directory, xml -> xml)
+                        .deploy(archive)
+                        .reactiveMessaging()
+                        .start();
+            case PAYARA_MICRO ->
+                PayaraMicro.builder()
+                        .quickStart()
+                        .directory(directory.resolve("server"))
+                        .deploy(archive, "/shop")
+                        .start();
         };
     }
 
     /** Its default data source is Derby. */
-    private static ServerProcess glassFish(Path war, Path directory) throws IOException {
+    private static AppServer glassFish(Path war, Path directory) throws IOException {
         String unit = GettingStarted.files()
                 .get("src/main/resources/META-INF/persistence.xml")
                 .replace("<mapping-file>", "<jta-data-source>jdbc/shop</jta-data-source><mapping-file>");
@@ -89,10 +89,10 @@ public enum Server {
                 .start();
     }
 
-    private static OpenLiberty liberty(String serverXml, Path archive, Path directory) throws IOException {
+    /** An Open Liberty with an edited copy of the quickstart's server.xml. */
+    static OpenLiberty liberty(Path directory, UnaryOperator<String> edit) throws IOException {
         return OpenLiberty.in(directory)
-                .serverXml(serverXml)
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
-                .deploy(archive);
+                .serverXml(edit.apply(Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"))))
+                .file("h2.jar", Classpath.jar("org.h2.Driver"));
     }
 }

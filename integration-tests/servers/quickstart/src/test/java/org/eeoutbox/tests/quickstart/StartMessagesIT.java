@@ -7,12 +7,9 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.regex.Pattern;
-import org.eeoutbox.lab.Classpath;
-import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.ServerProcess;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -65,7 +62,8 @@ class StartMessagesIT {
 
     @Test
     void libertyWithoutMpConfigNamesTheFeature() throws Exception {
-        try (ServerProcess server = liberty(serverXml().replace("<feature>mpConfig-3.1</feature>", ""))) {
+        try (AppServer server = Server.liberty(directory, xml -> xml.replace("<feature>mpConfig-3.1</feature>", ""))
+                .start()) {
             assertThat(drop(server, War.copy(GettingStarted.LOCAL_WAR, directory)))
                     .contains("CWWKZ0002E")
                     .containsPattern("OUTBOX-175 .*<feature>mpConfig-3.1</feature>");
@@ -75,7 +73,7 @@ class StartMessagesIT {
     /** Liberty keeps the EJB descriptors of a failed deployment, with their classes. */
     @Test
     void libertyAsksForARestartAfterAFailedDeploymentIsCorrected() throws Exception {
-        try (ServerProcess server = liberty(serverXml())) {
+        try (AppServer server = Server.liberty(directory, xml -> xml).start()) {
             assertThat(drop(server, withTimeout("60"))).contains("'outbox.consumer.orders.timeout' is '60'");
 
             assertThat(drop(server, withTimeout("60s")))
@@ -93,23 +91,11 @@ class StartMessagesIT {
                 .withResource(GettingStarted.CONFIG, "outbox.schema=create\noutbox.consumer.orders.timeout=" + value);
     }
 
-    private static String serverXml() throws IOException {
-        return Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
-    }
-
-    private ServerProcess liberty(String serverXml) throws IOException {
-        return OpenLiberty.in(directory)
-                .serverXml(serverXml)
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
-                .start();
-    }
-
     /** Returns what is logged until the application has started or failed. */
-    private static String drop(ServerProcess server, War war) throws IOException {
-        int from = Files.readString(server.log(), ISO_8859_1).length();
-        Path dropins = Files.createDirectories(server.log().getParent().resolveSibling("dropins"));
-        Files.move(war.path(), dropins.resolve("shop.war"), StandardCopyOption.ATOMIC_MOVE);
+    private static String drop(AppServer server, War war) throws IOException {
+        int from = server.logText().length();
+        server.tryDeploy(war.path());
         return await().atMost(Duration.ofMinutes(3))
-                .until(() -> Files.readString(server.log(), ISO_8859_1).substring(from), OUTCOME.asPredicate());
+                .until(() -> server.logText().substring(from), OUTCOME.asPredicate());
     }
 }

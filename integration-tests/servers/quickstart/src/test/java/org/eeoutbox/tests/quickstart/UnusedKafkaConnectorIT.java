@@ -3,14 +3,12 @@ package org.eeoutbox.tests.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.eeoutbox.lab.Classpath;
-import org.eeoutbox.lab.OpenLiberty;
-import org.eeoutbox.lab.ServerProcess;
 import org.eeoutbox.lab.War;
-import org.eeoutbox.lab.WildFly;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,30 +49,19 @@ class UnusedKafkaConnectorIT {
 
     @Test
     void onOpenLibertyWithoutReactiveMessaging() throws Exception {
-        String serverXml = Files.readString(GettingStarted.QUICKSTART.resolve("server.xml"));
-        try (ServerProcess server = OpenLiberty.in(directory)
-                .serverXml(serverXml)
-                .file("h2.jar", Classpath.jar("org.h2.Driver"))
-                .deploy(shopThatOnlyStores())
-                .start()) {
-            assertStores(server);
-        }
+        Server.LIBERTY.run(shopThatOnlyStores(), directory, UnusedKafkaConnectorIT::assertStores);
     }
 
     @Test
     void onWildFlyWithoutReactiveMessaging() throws Exception {
-        try (ServerProcess server =
-                WildFly.in(directory).deploy(shopThatOnlyStores()).start()) {
-            assertStores(server);
-        }
+        Server.WILDFLY.run(shopThatOnlyStores(), directory, UnusedKafkaConnectorIT::assertStores);
     }
 
-    private static void assertStores(ServerProcess server) throws Exception {
-        new ShopClient(server.uri().resolve("shop/api/"))
-                .post("orders", "application/x-www-form-urlencoded", "total=19.99");
+    private static void assertStores(URI server, Path log) throws Exception {
+        new ShopClient(server.resolve("shop/api/")).post("orders", "application/x-www-form-urlencoded", "total=19.99");
 
         // With CWNEN0049W Open Liberty reports that it skips the connector's class.
-        assertThat(Files.readAllLines(server.log()))
+        assertThat(Files.readAllLines(log))
                 .filteredOn(line -> line.matches(".*(WARN|ERROR| [WE] ).*"))
                 .noneMatch(line -> line.contains("org.eeoutbox.kafka") && !line.contains("CWNEN0049W"));
     }

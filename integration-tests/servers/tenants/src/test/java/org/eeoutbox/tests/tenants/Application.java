@@ -56,8 +56,8 @@ final class Application {
         databases.recreate();
         war = setup.assemble(name, server);
         addition.accept(new War(war));
-        logStart = Files.exists(server.log()) ? (int) Files.size(server.log()) : 0;
-        server.deploy(war);
+        logStart = Files.exists(server.process.log()) ? (int) Files.size(server.process.log()) : 0;
+        server.process.deploy(war);
     }
 
     static ConditionFactory await() {
@@ -91,7 +91,7 @@ final class Application {
                 .map(each ->
                         each.getKey() + "=" + URLEncoder.encode(each.getValue().toString(), UTF_8))
                 .collect(Collectors.joining("&"));
-        HttpRequest request = HttpRequest.newBuilder(server.uri().resolve(name + "/remote/" + action))
+        HttpRequest request = HttpRequest.newBuilder(server.process.uri().resolve(name + "/remote/" + action))
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .timeout(Duration.ofMinutes(1))
                 .POST(HttpRequest.BodyPublishers.ofString(form))
@@ -139,11 +139,11 @@ final class Application {
 
     /** The server's log since the deployment began. */
     List<String> log() throws IOException {
-        byte[] all = Files.readAllBytes(server.log());
+        byte[] all = Files.readAllBytes(server.process.log());
         return new String(all, logStart, all.length - logStart, UTF_8).lines().toList();
     }
 
     void undeploy() throws IOException {
-        server.undeploy(war);
+        server.process.undeploy(war);
     }
 }

@@ -6,6 +6,7 @@ import static org.eeoutbox.tests.tenants.Application.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -22,7 +23,7 @@ class CopiedDatabaseIT {
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-        server = new WildFlyServer(directory);
+        server = Server.wildFly(WildFly.in(directory));
     }
 
     @AfterAll

@@ -15,7 +15,7 @@ class EclipseLinkTransactionsIT {
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
-        server = new PayaraServer(directory);
+        server = Server.payara(directory);
     }
 
     @AfterAll

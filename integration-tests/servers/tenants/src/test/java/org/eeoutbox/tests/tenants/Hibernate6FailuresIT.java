@@ -12,6 +12,6 @@ class Hibernate6FailuresIT extends TenantFailures {
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-        server = new WildFlyServer(WildFly.in(directory));
+        server = Server.wildFly(WildFly.in(directory));
     }
 }

@@ -12,6 +12,6 @@ class Hibernate7TransactionsIT extends HibernateTransactions {
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-        server = new WildFlyServer(WildFly.previewIn(directory));
+        server = Server.wildFly(WildFly.previewIn(directory));
     }
 }

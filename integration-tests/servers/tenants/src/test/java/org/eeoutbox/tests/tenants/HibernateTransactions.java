@@ -97,7 +97,7 @@ abstract class HibernateTransactions {
         @Test
         void eachTenantIsBilledItsOwnPurchase() throws Exception {
             Path war = Path.of("../../../examples/tenants/target/tenants.war");
-            server.deploy(war);
+            server.process.deploy(war);
             try {
                 buy("acme", "id=43&total=30");
                 buy("globex", "id=43&total=40");
@@ -107,7 +107,7 @@ abstract class HibernateTransactions {
                     assertThat(invoices("globex")).containsOnlyOnce("\"total\"").contains("\"total\":40");
                 });
             } finally {
-                server.undeploy(war);
+                server.process.undeploy(war);
             }
         }
 
@@ -122,7 +122,7 @@ abstract class HibernateTransactions {
         }
 
         private HttpRequest.Builder request(String tenant, String path) {
-            return HttpRequest.newBuilder(server.uri().resolve("tenants/api/" + path))
+            return HttpRequest.newBuilder(server.process.uri().resolve("tenants/api/" + path))
                     .header("Tenant", tenant);
         }
 

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -25,7 +26,7 @@ class WildFlyIT {
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-        server = new WildFlyServer(directory);
+        server = Server.wildFly(WildFly.in(directory));
     }
 
     @AfterAll
@@ -123,7 +124,7 @@ class WildFlyIT {
         @Test
         void eachTenantSeesOnlyItsOwnInvoice() throws Exception {
             Path war = Path.of("../../../examples/tenants/target/tenants.war");
-            server.deploy(war);
+            server.process.deploy(war);
             try {
                 assertThat(place("acme", "id=42&total=10")).isEqualTo(204);
                 assertThat(place("globex", "id=42&total=20")).isEqualTo(204);
@@ -134,7 +135,7 @@ class WildFlyIT {
                     assertThat(invoices("globex")).containsOnlyOnce("\"total\"").contains("\"total\":20");
                 });
             } finally {
-                server.undeploy(war);
+                server.process.undeploy(war);
             }
         }
 
@@ -150,7 +151,7 @@ class WildFlyIT {
         }
 
         private HttpRequest.Builder request(String tenant, String path) {
-            return HttpRequest.newBuilder(server.uri().resolve("tenants/api/" + path))
+            return HttpRequest.newBuilder(server.process.uri().resolve("tenants/api/" + path))
                     .header("Tenant", tenant);
         }
 
