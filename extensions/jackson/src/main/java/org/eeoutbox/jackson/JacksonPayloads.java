@@ -141,6 +141,7 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
      * @deprecated The outbox no longer calls it, and its result is an internal type.
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
         return compare(payload, type).stream()
                 .filter(each -> !each.missing().isEmpty() && !each.unknown().isEmpty())

@@ -8,12 +8,22 @@ import org.jspecify.annotations.NullMarked;
 /**
  * An event's metadata as one call sees it.
  *
+ * @param event the metadata without the attempt
+ * @param attempt counts from 1
+ * @param last whether an ordinary failure would end the retries
  * @param onLast runs whenever {@link #isLastAttempt} returns {@code true}
  */
 @NullMarked
 public record AttemptMetadata(EventMetadata event, int attempt, boolean last, Runnable onLast) implements BrokerRecord {
 
-    /** Rejects an attempt below 1. */
+    /**
+     * Rejects an attempt below 1.
+     *
+     * @param event see the record
+     * @param attempt see the record
+     * @param last see the record
+     * @param onLast see the record
+     */
     public AttemptMetadata {
         if (attempt < 1) {
             throw new IllegalArgumentException("Attempts are counted from 1, but this one is " + attempt + ".");
