@@ -49,14 +49,10 @@ class RegistryPageTest {
 
     @Test
     void thePagesDependenciesAreThoseOfThisModule() throws IOException {
-        String version = Pattern.compile("<apicurio.version>(.*)<")
-                .matcher(Files.readString(Path.of("../../../pom.xml")))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        String pom = Files.readString(Path.of("pom.xml"))
-                .replace("${apicurio.version}", version)
+        String root = Files.readString(Path.of("../../../pom.xml"));
+        String pom = Pattern.compile("\\$\\{((?:apicurio|netty)\\.version)}")
+                .matcher(Files.readString(Path.of("pom.xml")))
+                .replaceAll(property -> root.split("</?" + property.group(1) + ">", -1)[1])
                 .replaceAll("<!--.*-->", "");
 
         assertThat(blocks("xml")).isNotEmpty().allSatisfy(xml -> assertThat(pom).containsIgnoringWhitespaces(xml));
