@@ -35,7 +35,7 @@ import org.reactivestreams.Publisher;
 public final class Application implements AutoCloseable {
 
     private static final List<Class<?>> PRODUCT = Deployment.of(Application.class).beans().stream()
-            .filter(type -> !type.getName().startsWith("org.eeoutbox.simulation."))
+            .filter(type -> !type.getName().matches("org\\.eeoutbox\\.(simulation|tests)\\..*"))
             .toList();
     private static final Pattern UNUSED = Pattern.compile("(org\\.jboss\\.weld|org\\.eeoutbox\\.relay\\.health)\\..+");
     private static final List<ServiceLoader.Provider<Extension>> EXTENSIONS =
