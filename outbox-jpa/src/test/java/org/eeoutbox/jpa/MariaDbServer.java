@@ -55,6 +55,10 @@ public final class MariaDbServer extends InnoDbServer {
                 .addArg("--skip-ssl")
                 .addArg("--default-time-zone=-08:00")
                 .addArg("--innodb-flush-log-at-trx-commit=0")
+                // No test crashes this server, and creating a table would wait for the disk several times.
+                .addArg("--debug-no-sync")
+                .addArg("--innodb-data-file-buffering=ON")
+                .addArg("--innodb-log-file-buffering=ON")
                 .build();
     }
 

@@ -9,8 +9,14 @@ import org.eeoutbox.lab.MySql;
 /** One test class's database on the server from {@code bin/install-mysql}. */
 public final class MySqlServer extends InnoDbServer {
 
-    private static final MySql SERVER =
-            MySql.start("--sync-binlog=0", "--innodb-flush-log-at-trx-commit=0", "--innodb-lock-wait-timeout=20");
+    /** No test crashes this server, and most create all tables, each of which would wait for the disk several times. */
+    private static final MySql SERVER = MySql.start(
+            "--sync-binlog=0",
+            "--innodb-flush-log-at-trx-commit=0",
+            "--innodb-flush-method=nosync",
+            "--skip-innodb-doublewrite",
+            "--skip-innodb-log-writer-threads",
+            "--innodb-lock-wait-timeout=20");
 
     static {
         Runtime.getRuntime().addShutdownHook(new Thread(SERVER::close));
