@@ -21,12 +21,12 @@ public final class DeferredIndexing {
     public DeferredIndexing(DataSource source, Schema schema) {
         transactions = new RetentionDialect.Runner() {
             @Override
-            public <T> T run(LocalTransaction.Work<T> work) throws SQLException {
+            public <T> T run(Sql.Work<T> work) throws SQLException {
                 return LocalTransaction.run(source, schema.context(), Duration.ofMinutes(1), work);
             }
 
             @Override
-            public <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException {
+            public <T> Optional<T> alone(Sql.Work<T> work) throws SQLException {
                 return Optional.of(run(work));
             }
         };

@@ -121,7 +121,7 @@ public final class JdbcParking implements Parking {
         }
     }
 
-    private <T> T read(LocalTransaction.Work<T> query) {
+    private <T> T read(Sql.Work<T> query) {
         SqlContext context = tables();
         try (Connection connection = dataSource.getConnection()) {
             return query.in(context.on(connection));

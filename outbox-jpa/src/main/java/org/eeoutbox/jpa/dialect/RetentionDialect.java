@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -18,15 +17,15 @@ public interface RetentionDialect {
 
     /** Runs and commits short transactions. */
     interface Runner {
-        <T> T run(LocalTransaction.Work<T> work) throws SQLException;
+        <T> T run(Sql.Work<T> work) throws SQLException;
 
         /** Runs queries that need no transaction, and saves the statements of one. */
-        default <T> T read(LocalTransaction.Work<T> queries) throws SQLException {
+        default <T> T read(Sql.Work<T> queries) throws SQLException {
             return run(queries);
         }
 
         /** Runs on one node at a time; empty if another node is at work. */
-        <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException;
+        <T> Optional<T> alone(Sql.Work<T> work) throws SQLException;
     }
 
     /** Hands the rows of a history table, up to a time, to the application's archives. */
@@ -71,11 +70,7 @@ public interface RetentionDialect {
 
     /** Empty if the database cannot report what an external reader has acked. */
     default Optional<ReaderProgress> readerProgress(
-            Runner runner,
-            String slot,
-            String publication,
-            LocalTransaction.Work<Boolean> history,
-            LongSupplier nanoClock) {
+            Runner runner, String slot, String publication, Sql.Work<Boolean> history, LongSupplier nanoClock) {
         return Optional.empty();
     }
 

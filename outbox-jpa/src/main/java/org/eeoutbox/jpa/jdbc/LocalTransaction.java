@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.jdbc;
 
-import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -8,11 +7,6 @@ import javax.sql.DataSource;
 
 /** A local transaction on a pooled connection, which goes back to its pool as it came. Not thread-safe. */
 public final class LocalTransaction {
-
-    /** Work in a transaction; any exception rolls it back. */
-    public interface Work<T> {
-        T in(Sql sql) throws SQLException;
-    }
 
     private final Sql sql;
     private final Connection connection;
@@ -23,18 +17,14 @@ public final class LocalTransaction {
         this.connection = sql.connection();
     }
 
-    /** Runs and commits work at READ COMMITTED, so that a read after a lock sees what the lock's last holder wrote. */
-    public static <T> T run(DataSource pool, SqlContext context, Duration idleTimeout, Work<T> work)
+    /** Short for {@link SqlRunner#commit}. */
+    public static <T> T run(DataSource pool, SqlContext context, Duration idleTimeout, Sql.Work<T> work)
             throws SQLException {
-        try {
-            return new LocalTransaction(context.on(pool.getConnection())).run(idleTimeout, work);
-        } catch (UndeclaredThrowableException e) {
-            // Payara's pools wrap what a broken connection throws.
-            throw SqlErrors.cause(e).orElseThrow(() -> e);
-        }
+        return new SqlRunner(pool, () -> context, idleTimeout).commit(work);
     }
 
-    private <T> T run(Duration idleTimeout, Work<T> work) throws SQLException {
+    /** Runs and commits work, and closes the connection. */
+    <T> T run(Duration idleTimeout, Sql.Work<T> work) throws SQLException {
         T result;
         try {
             beginReadCommitted(idleTimeout);

@@ -14,7 +14,7 @@ public final class ReadTimeout {
 
     private ReadTimeout() {}
 
-    static <T> T extended(Sql sql, Duration timeout, LocalTransaction.Work<T> work) throws SQLException {
+    static <T> T extended(Sql sql, Duration timeout, Sql.Work<T> work) throws SQLException {
         Connection connection = sql.connection();
         int previous = millis(connection);
         if (previous == 0 || previous >= timeout.toMillis()) {

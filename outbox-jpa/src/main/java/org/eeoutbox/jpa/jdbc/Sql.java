@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> translation, int timeoutSeconds) {
 
     private static final Syntax STANDARD = new Syntax() {};
+
+    /** Statements that belong together. In a transaction, any exception rolls them back. */
+    public interface Work<T> {
+        T in(Sql sql) throws SQLException;
+    }
 
     /** Maps the current row. */
     public interface Mapper<T> {
@@ -57,12 +63,12 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
     }
 
     /** Runs work whose statements may take longer than the connection's read timeout, such as an index build. */
-    public <T> T allowing(Duration longest, LocalTransaction.Work<T> work) throws SQLException {
+    public <T> T allowing(Duration longest, Work<T> work) throws SQLException {
         return ReadTimeout.extended(this, longest, work);
     }
 
     /** Like try and finally, but a reset that fails on a broken connection does not hide why the work failed. */
-    public <T> T andFinally(LocalTransaction.Work<T> work, Reset reset) throws SQLException {
+    public <T> T andFinally(Work<T> work, Reset reset) throws SQLException {
         T result;
         try {
             result = work.in(this);
@@ -86,6 +92,10 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         }
     }
 
+    public int update(Fragment statement) throws SQLException {
+        return update(statement.text(), statement.parameters());
+    }
+
     /** Runs DDL or a session command without preparing it. */
     public void execute(String text) throws SQLException {
         try (Statement statement = connection.createStatement()) {
@@ -99,12 +109,28 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         return results;
     }
 
+    public <T> List<T> list(Mapper<T> mapper, Fragment query) throws SQLException {
+        return list(mapper, query.text(), query.parameters());
+    }
+
+    public <T> Optional<T> first(Mapper<T> mapper, Fragment query) throws SQLException {
+        return first(mapper, query.text(), query.parameters());
+    }
+
     public <T> Optional<T> first(Mapper<T> mapper, String text, Object... parameters) throws SQLException {
         return list(mapper, text, parameters).stream().findFirst();
     }
 
     public List<String> strings(String text, Object... parameters) throws SQLException {
         return list(row -> row.getString(1), text, parameters);
+    }
+
+    public List<String> strings(Fragment query) throws SQLException {
+        return strings(query.text(), query.parameters());
+    }
+
+    public boolean exists(Fragment query) throws SQLException {
+        return exists(query.text(), query.parameters());
     }
 
     /** Whether a query returns a row. */
@@ -116,6 +142,10 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         try (PreparedStatement query = prepare(text)) {
             read(bind(limit(query), parameters), handler);
         }
+    }
+
+    public void forEach(RowHandler handler, Fragment query) throws SQLException {
+        forEach(handler, query.text(), query.parameters());
     }
 
     /** Like {@link #forEach}, for results that may not fit in memory. The handler must not use this connection. */
@@ -135,6 +165,15 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
 
     public @Nullable Instant instant(ResultSet row, int column) throws SQLException {
         return syntax.instant(row, column);
+    }
+
+    public @Nullable Instant instant(ResultSet row, String column) throws SQLException {
+        return syntax.instant(row, row.findColumn(column));
+    }
+
+    /** Reads a UUID column that is not null. */
+    public UUID uuid(ResultSet row, String column) throws SQLException {
+        return syntax.uuid(row, row.findColumn(column));
     }
 
     private PreparedStatement prepare(String text) throws SQLException {

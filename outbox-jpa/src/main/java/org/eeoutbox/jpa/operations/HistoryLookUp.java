@@ -1,8 +1,8 @@
 package org.eeoutbox.jpa.operations;
 
 import java.sql.SQLException;
-import org.eeoutbox.jpa.jdbc.LocalTransaction.Work;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.Sql.Work;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs statements that select history by event id or aggregate id, so that they use its indexes. */

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import org.eeoutbox.jpa.dialect.RetentionDialect.Runner;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,7 +49,7 @@ record OldRows(boolean audit, boolean inbox, boolean sequences) {
                         before));
     }
 
-    private static <T> T ask(Runner runner, T unanswered, LocalTransaction.Work<T> question) {
+    private static <T> T ask(Runner runner, T unanswered, Sql.Work<T> question) {
         try {
             return runner.read(sql -> question.in(sql.withTimeout(TIMEOUT_SECONDS)));
         } catch (SQLException e) {

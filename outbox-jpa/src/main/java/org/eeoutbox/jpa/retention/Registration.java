@@ -164,7 +164,7 @@ public final class Registration {
         }
     }
 
-    private void write(LocalTransaction.Work<Boolean> work) throws SQLException {
+    private void write(Sql.Work<Boolean> work) throws SQLException {
         if (dataSource.isPresent()) {
             LocalTransaction.run(
                     dataSource.get(),

@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.retention.RetentionRule.Kind;
@@ -232,7 +231,7 @@ public final class Retention implements Housekeeping {
      * Works until a batch says that nothing is left, or it is the next table's turn. Old rows are in no hurry: the database
      * is left to the relay and the application for most of the time.
      */
-    private void inBatches(LocalTransaction.Work<Boolean> batch) throws SQLException {
+    private void inBatches(Sql.Work<Boolean> batch) throws SQLException {
         long until = nanoClock.getAsLong() + LONGEST_RUN_NANOS;
         boolean more = true;
         while (more && nanoClock.getAsLong() - until < 0) {

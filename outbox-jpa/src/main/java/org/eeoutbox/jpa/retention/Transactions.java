@@ -8,6 +8,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.Mutex;
@@ -33,14 +34,14 @@ final class Transactions implements RetentionDialect.Runner {
     }
 
     @Override
-    public <T> Optional<T> alone(LocalTransaction.Work<T> work) throws SQLException {
+    public <T> Optional<T> alone(Sql.Work<T> work) throws SQLException {
         return run(sql -> schema.dialect().tryLock(sql, mutex, LONGEST_STANDSTILL, LONGEST_WAIT)
                 ? Optional.of(work.in(sql))
                 : Optional.empty());
     }
 
     @Override
-    public <T> T read(LocalTransaction.Work<T> queries) throws SQLException {
+    public <T> T read(Sql.Work<T> queries) throws SQLException {
         SqlContext context = schema.context(dataSource);
         try (Connection connection = dataSource.getConnection()) {
             return queries.in(context.on(connection));
@@ -51,7 +52,7 @@ final class Transactions implements RetentionDialect.Runner {
     }
 
     @Override
-    public <T> T run(LocalTransaction.Work<T> work) throws SQLException {
+    public <T> T run(Sql.Work<T> work) throws SQLException {
         return LocalTransaction.run(dataSource, schema.context(dataSource), LONGEST_STANDSTILL, work);
     }
 }

@@ -30,7 +30,7 @@ public record MigrationAttempts(Connection connection, SchemaDialect dialect) {
      *
      * @param retry whether to go on after so many attempts have found a table in use
      */
-    public <T> T run(LocalTransaction.Work<T> work, IntPredicate retry) throws SQLException {
+    public <T> T run(Sql.Work<T> work, IntPredicate retry) throws SQLException {
         for (int failed = 0; ; failed++) {
             try {
                 return attempt(FIRST_LOCK_TIMEOUT.multipliedBy(1L << (failed % STEPS)), work);
@@ -42,7 +42,7 @@ public record MigrationAttempts(Connection connection, SchemaDialect dialect) {
         }
     }
 
-    private <T> T attempt(Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+    private <T> T attempt(Duration lockTimeout, Sql.Work<T> work) throws SQLException {
         Sql sql = new Sql(connection, dialect, UnaryOperator.identity(), 0);
         LocalTransaction transaction = new LocalTransaction(sql);
         return sql.andFinally(

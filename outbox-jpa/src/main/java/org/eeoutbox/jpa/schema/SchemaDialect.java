@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
@@ -40,7 +39,7 @@ public interface SchemaDialect extends Syntax {
     }
 
     /** Runs one attempt at a migration in the current transaction, in which no statement waits longer for a table. */
-    default <T> T migrating(Sql sql, Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+    default <T> T migrating(Sql sql, Duration lockTimeout, Sql.Work<T> work) throws SQLException {
         return work.in(sql);
     }
 

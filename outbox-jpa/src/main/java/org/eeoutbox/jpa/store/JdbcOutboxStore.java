@@ -28,7 +28,6 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -350,7 +349,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         private static final long serialVersionUID = 1;
     }
 
-    private <T> T transaction(String what, LocalTransaction.Work<T> work) {
+    private <T> T transaction(String what, Sql.Work<T> work) {
         RelayTransaction transaction = begin(what, Transitions.IDLE_TIMEOUT);
         T result = transaction.change(what, work);
         transaction.endUnlessClaimed(what);

@@ -64,13 +64,13 @@ final class RelayTransaction {
     }
 
     /** Does something that is to be committed. */
-    <T> T change(String what, LocalTransaction.Work<T> work) {
+    <T> T change(String what, Sql.Work<T> work) {
         changed = true;
         return run(what, work);
     }
 
     /** Does a part of the work. */
-    <T> T run(String what, LocalTransaction.Work<T> work) {
+    <T> T run(String what, Sql.Work<T> work) {
         try {
             if (ended) {
                 throw new OutboxStoreException("The transaction has ended: another of its claims has failed.");

@@ -48,7 +48,7 @@ public final class ScheduledEvents {
 
     /** Runs work in a transaction of its own. */
     interface Runner {
-        int run(LocalTransaction.Work<Integer> work);
+        int run(Sql.Work<Integer> work);
     }
 
     /** The channels that have more due events than were released, and whether a claim has run short of them since. */

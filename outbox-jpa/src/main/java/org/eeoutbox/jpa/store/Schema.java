@@ -14,6 +14,7 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Migrations;
 
@@ -201,6 +202,11 @@ public final class Schema {
             same.add(another);
         }
         return context();
+    }
+
+    /** Runs work on these tables through a data source, which {@link #requireSame} checks before its first use. */
+    public SqlRunner runner(DataSource pool) {
+        return new SqlRunner(pool, () -> context(pool), Transitions.IDLE_TIMEOUT);
     }
 
     /**

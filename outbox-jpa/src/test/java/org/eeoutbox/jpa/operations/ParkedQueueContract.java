@@ -23,6 +23,7 @@ import org.eeoutbox.internal.consumer.Parking.State;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.ParkedQueue;
 import org.eeoutbox.jpa.store.Schema;
@@ -157,7 +158,7 @@ abstract class ParkedQueueContract extends ParkingContract {
     }
 
     /** By the database's own counters. On InnoDB those include all tables. */
-    private long rowsRead(LocalTransaction.Work<?> work) throws SQLException {
+    private long rowsRead(Sql.Work<?> work) throws SQLException {
         assumeFalse(schema.dialect().name().equals("h2"));
         String counters = schema.dialect().name().equals("postgresql")
                 ? "SELECT relname, seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relid = to_regclass('outbox_event')"

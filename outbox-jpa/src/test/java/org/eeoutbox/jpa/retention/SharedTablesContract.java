@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -392,7 +393,7 @@ abstract class SharedTablesContract extends RetentionContract {
         inTransaction(sql -> sql.update(text, parameters));
     }
 
-    private <T> T inTransaction(LocalTransaction.Work<T> work) throws SQLException {
+    private <T> T inTransaction(Sql.Work<T> work) throws SQLException {
         return LocalTransaction.run(dataSource(), tables().context(), Duration.ofMinutes(1), work);
     }
 

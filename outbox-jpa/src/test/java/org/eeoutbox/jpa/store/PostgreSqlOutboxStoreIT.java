@@ -32,7 +32,6 @@ import org.eeoutbox.jpa.DatabaseServer;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
@@ -387,7 +386,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     }
 
     /** The first statement that an operation runs. */
-    private String firstStatement(LocalTransaction.Work<?> operation) throws SQLException {
+    private String firstStatement(Sql.Work<?> operation) throws SQLException {
         Schema schema = schema();
         List<String> statements = new ArrayList<>();
         UnaryOperator<String> recording = text -> {

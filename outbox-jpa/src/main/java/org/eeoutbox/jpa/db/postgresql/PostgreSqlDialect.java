@@ -21,7 +21,6 @@ import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -336,11 +335,7 @@ public final class PostgreSqlDialect implements Dialect {
 
     @Override
     public Optional<ReaderProgress> readerProgress(
-            Runner runner,
-            String slot,
-            String publication,
-            LocalTransaction.Work<Boolean> history,
-            LongSupplier nanoClock) {
+            Runner runner, String slot, String publication, Sql.Work<Boolean> history, LongSupplier nanoClock) {
         return Optional.of(new SlotProgress(this, runner, new ReaderSettings(slot, publication), history, nanoClock));
     }
 
@@ -382,7 +377,7 @@ public final class PostgreSqlDialect implements Dialect {
 
     /** The advisory lock serializes migrations, such as those of the init containers of several pods. */
     @Override
-    public <T> T migrating(Sql sql, Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+    public <T> T migrating(Sql sql, Duration lockTimeout, Sql.Work<T> work) throws SQLException {
         sql.execute("SET LOCAL lock_timeout = " + lockTimeout.toMillis());
         sql.execute("SELECT pg_advisory_xact_lock(hashtext('outboxctl migrate'))");
         // A session learns of the tables that its predecessor has created only when it next locks a table.

@@ -9,7 +9,6 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -86,7 +85,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
 
     private final RelayDialect dialect;
     private final RetentionDialect.Runner transactions;
-    private final LocalTransaction.Work<Boolean> history;
+    private final Sql.Work<Boolean> history;
     private final ReaderSettings reader;
     private final LongSupplier nanoClock;
 
@@ -101,7 +100,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
             RelayDialect dialect,
             RetentionDialect.Runner transactions,
             ReaderSettings reader,
-            LocalTransaction.Work<Boolean> history,
+            Sql.Work<Boolean> history,
             LongSupplier nanoClock) {
         this.dialect = dialect;
         this.transactions = transactions;
@@ -198,7 +197,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
     }
 
     /** Until a batch is not full any more; {@code false} if that took too long, or another node is at it. */
-    private boolean repeat(long until, LocalTransaction.Work<Integer> batch) throws SQLException {
+    private boolean repeat(long until, Sql.Work<Integer> batch) throws SQLException {
         Optional<Integer> changed = Optional.of(BATCH);
         while (changed.isPresent() && changed.get() == BATCH && nanoClock.getAsLong() - until < 0) {
             changed = transactions.alone(batch);

@@ -22,7 +22,6 @@ import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Where;
@@ -188,7 +187,7 @@ public abstract class InnoDbDialect implements Dialect {
     }
 
     @Override
-    public <T> T migrating(Sql sql, Duration lockTimeout, LocalTransaction.Work<T> work) throws SQLException {
+    public <T> T migrating(Sql sql, Duration lockTimeout, Sql.Work<T> work) throws SQLException {
         sql.execute("SET @outbox_lock_wait = @@lock_wait_timeout, lock_wait_timeout = "
                 + Math.max(1, lockTimeout.toSeconds()));
         return sql.andFinally(work, last -> last.execute("SET lock_wait_timeout = @outbox_lock_wait"));
