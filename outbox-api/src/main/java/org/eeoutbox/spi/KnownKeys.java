@@ -2,11 +2,11 @@ package org.eeoutbox.spi;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.Spelling;
 
@@ -37,10 +37,11 @@ public final class KnownKeys {
      */
     public static List<String> strangers(Config config) {
         List<String> strangers = new ArrayList<>(MappedEvent.strangers(config));
-        for (String key : new ConfigReader(config).keys()) {
+        ConfigKeys keys = new ConfigKeys(config);
+        for (String key : keys.names()) {
             if (key.startsWith(PREFIX)
-                    && !isKnown(key)
-                    && !(isGuessed(config, key) && isKnownVariable(variable(key)))) {
+                    && !key.startsWith(MappedEvent.PREFIX)
+                    && !isKnown(keys.hasVariable(key) ? ConfigKey.variableOf(key) : ConfigKey.of(key))) {
                 strangers.add("The configuration key '" + key + "' is unknown and has no effect; did you mean '"
                         + Spelling.nearest(key, KEYS) + "'?");
             }
@@ -69,7 +70,7 @@ public final class KnownKeys {
      * @return whether there is a variable that may have been meant for it
      */
     public static boolean isGuessed(Config config, String key) {
-        return new ConfigReader(config).keys().contains(variable(key));
+        return new ConfigKeys(config).hasVariable(key);
     }
 
     /**
@@ -79,16 +80,12 @@ public final class KnownKeys {
      * @return as many characters: capitals, digits and underscores
      */
     public static String variable(String key) {
-        return key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
+        return ConfigKey.variableOf(key).text();
     }
 
-    private static boolean isKnown(String key) {
-        return key.startsWith(MappedEvent.PREFIX) || SETTINGS.stream().anyMatch(setting -> setting.matches(key));
-    }
-
-    private static boolean isKnownVariable(String variable) {
-        return SETTINGS.stream().anyMatch(setting -> setting.matchesVariable(variable))
-                || OF_OUTBOXCTL.contains(variable)
-                || OF_KUBERNETES.matcher(variable).matches();
+    private static boolean isKnown(ConfigKey key) {
+        return SETTINGS.stream().anyMatch(setting -> setting.matches(key))
+                || OF_OUTBOXCTL.contains(key.text())
+                || OF_KUBERNETES.matcher(key.text()).matches();
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 
 /**
@@ -112,13 +113,8 @@ public final class MappedEvent {
     }
 
     private static List<String> names(Config config) {
-        List<String> names = new ArrayList<>();
-        for (String name : new ConfigReader(config).keys()) {
-            if (name.startsWith(PREFIX)) {
-                names.add(name);
-            }
-        }
-        return names;
+        return new ConfigKeys(config)
+                .names().stream().filter(name -> name.startsWith(PREFIX)).toList();
     }
 
     /**

@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MessagingKeys;
 
 /**
@@ -170,27 +170,26 @@ public record ChannelProperties(
      * @return the full key of each attribute that has a value
      */
     public List<String> keys() {
-        Set<String> listed = new ConfigReader(config).keys();
-        Set<String> attributes = new TreeSet<>(defaults.keySet());
-        attributes.addAll(inherited.keySet());
-        attributes.addAll(overrides.keySet());
-        attributes.add(CONNECTOR);
-        prefixes().forEach(each -> {
-            String variable = KnownKeys.variable(each);
-            for (String key : listed) {
-                if (key.startsWith(each)) {
-                    attributes.add(key.substring(each.length()));
-                } else if (key.regionMatches(true, 0, variable, 0, variable.length())) {
-                    attributes.add(key.substring(variable.length())
-                            .toLowerCase(Locale.ROOT)
-                            .replace('_', '.'));
-                }
-            }
-        });
-        return attributes.stream()
-                .filter(attribute -> value(attribute).isPresent())
-                .map(prefix::concat)
-                .toList();
+        return attributes().keySet().stream().map(prefix::concat).toList();
+    }
+
+    /**
+     * Reads all attributes.
+     *
+     * @return the values by bare name, sorted
+     */
+    public Map<String, String> attributes() {
+        Set<String> names = new TreeSet<>(defaults.keySet());
+        names.addAll(inherited.keySet());
+        names.addAll(overrides.keySet());
+        names.add(CONNECTOR);
+        List<String> prefixes = prefixes().toList();
+        for (String listed : new ConfigKeys(config).names()) {
+            prefixes.forEach(each -> ConfigKey.of(listed).after(each).ifPresent(rest -> names.add(rest.meant())));
+        }
+        Map<String, String> attributes = new TreeMap<>();
+        names.forEach(name -> value(name).ifPresent(value -> attributes.put(name, value)));
+        return attributes;
     }
 
     private Stream<String> prefixes() {

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
-import org.eeoutbox.spi.KnownKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,14 +38,15 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
     @Override
     public List<ConfigSource> getConfigSources(ClassLoader loader) {
         List<PropertiesFile> files = files(loader, "");
-        String profiles = Optional.ofNullable(
-                        System.getProperty(Config.PROFILE, System.getenv(KnownKeys.variable(Config.PROFILE))))
+        String profiles = Optional.ofNullable(System.getProperty(
+                        Config.PROFILE,
+                        System.getenv(ConfigKey.variableOf(Config.PROFILE).text())))
                 .or(() -> files.stream()
                         .flatMap(file -> Stream.ofNullable(file.intended().get(Config.PROFILE)))
                         .findFirst())
                 .orElse("");
         Stream<PropertiesFile> ofProfiles =
-                ConfigReader.profiles(profiles).flatMap(profile -> files(loader, "-" + profile).stream());
+                ConfigKeys.profiles(profiles).flatMap(profile -> files(loader, "-" + profile).stream());
         return Stream.concat(
                         files.stream().flatMap(file -> Stream.concat(file.lost(false), file.strippedProfile())),
                         ofProfiles.flatMap(file -> file.lost(true)))

@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.RelayMode;
 
 /**
@@ -235,24 +234,13 @@ public enum Setting {
     }
 
     /**
-     * Recognises a key.
+     * Recognises a key or an environment variable.
      *
      * @param candidate any key
      * @return whether it is this setting's
      */
-    public boolean matches(String candidate) {
-        return key.contains("<") ? nameIn(candidate).isPresent() : key.equals(candidate);
-    }
-
-    /**
-     * Recognises an environment variable.
-     *
-     * @param variable its name
-     * @return whether it is this setting's
-     */
-    public boolean matchesVariable(String variable) {
-        return variable.matches(String.join(
-                ".+", NAME.splitAsStream(key).map(KnownKeys::variable).toList()));
+    public boolean matches(ConfigKey candidate) {
+        return candidate.matches(key("*"));
     }
 
     /**

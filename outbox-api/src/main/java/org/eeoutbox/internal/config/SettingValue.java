@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * Reads one key with the default and the range of its {@link Setting}. An invalid value throws, as in {@link ConfigReader}.
@@ -13,6 +14,8 @@ import java.util.Locale;
  * @param key with its placeholder filled in
  */
 public record SettingValue(ConfigReader reader, Setting setting, String key) {
+
+    private static final String DURATIONS = ", such as PT5S, 500ms, 5s, 10min, 12h or 7d";
 
     /**
      * Tells a value from the default.
@@ -60,7 +63,8 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default
      */
     public <E extends Enum<E>> E choice(Class<E> type, String rule) {
-        return reader.choice(key, Enum.valueOf(type, setting.fallback().toUpperCase(Locale.ROOT)), rule);
+        Function<String, E> parser = text -> Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
+        return reader.read(key, parser.apply(setting.fallback()), rule, parser);
     }
 
     /**
@@ -88,11 +92,14 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default
      */
     public long bytes() {
-        return reader.bytes(
+        long min = Quantities.bytes(setting.min());
+        long max = Quantities.bytes(setting.max());
+        String rule = "a size from " + min + " to " + max + " bytes, such as 65536, 500kB, 1MB or 8MiB";
+        return reader.read(
                 key,
                 Quantities.bytes(setting.fallback()),
-                Quantities.bytes(setting.min()),
-                Quantities.bytes(setting.max()));
+                rule,
+                text -> ConfigReader.within(Quantities.bytes(text), min, max));
     }
 
     /**
@@ -111,10 +118,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default
      */
     public Duration duration(Duration fallback) {
-        return setting.max().isEmpty()
-                ? reader.duration(key, fallback)
-                : reader.duration(
-                        key, fallback, Quantities.duration(setting.min()), Quantities.duration(setting.max()));
+        return durationAtLeast(setting.min().isEmpty() ? Duration.ZERO : Quantities.duration(setting.min()), fallback);
     }
 
     /**
@@ -135,7 +139,13 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default
      */
     public Duration durationFrom(Duration first, Duration fallback) {
-        return reader.duration(
-                key, Collections.max(List.of(first, fallback)), first, Quantities.duration(setting.max()));
+        return durationAtLeast(first, Collections.max(List.of(first, fallback)));
+    }
+
+    private Duration durationAtLeast(Duration min, Duration fallback) {
+        boolean open = setting.max().isEmpty();
+        Duration max = open ? Duration.ofSeconds(Long.MAX_VALUE) : Quantities.duration(setting.max());
+        String rule = (open ? "a duration of zero or more" : "a duration from " + min + " to " + max) + DURATIONS;
+        return reader.read(key, fallback, rule, text -> ConfigReader.within(Quantities.duration(text), min, max));
     }
 }

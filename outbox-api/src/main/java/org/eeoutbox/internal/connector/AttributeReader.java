@@ -9,10 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.internal.log.LogMessage;
-import org.eeoutbox.spi.KnownKeys;
 
 /** Reads and validates the attributes of a channel of the project's own connectors. Immutable. */
 public abstract class AttributeReader {
@@ -53,11 +53,8 @@ public abstract class AttributeReader {
      * @param known the connector's attributes
      */
     public static void warnOfUnknown(Config config, List<String> known) {
-        List<String> accepted = Stream.concat(known.stream(), COMMON.stream())
-                .map(KnownKeys::variable)
-                .toList();
         for (String attribute : config.getPropertyNames()) {
-            if (!accepted.contains(KnownKeys.variable(attribute))) {
+            if (Stream.concat(known.stream(), COMMON.stream()).noneMatch(ConfigKey.variableOf(attribute)::is)) {
                 String nearest = Spelling.nearest(attribute, known);
                 String advice = Spelling.isSimilar(attribute, nearest)
                         ? "did you mean '" + nearest + "'?"

@@ -23,6 +23,10 @@ class ConfigReaderTest {
                 .build());
     }
 
+    private static SettingValue as(Setting setting, String value) {
+        return new SettingValue(with(value), setting, KEY);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "PT5S, PT5S",
@@ -39,7 +43,7 @@ class ConfigReaderTest {
         "' ', PT42S"
     })
     void readsDurations(String text, Duration expected) {
-        assertThat(with(text).duration(KEY, Duration.ofSeconds(42))).isEqualTo(expected);
+        assertThat(as(Setting.RETENTION, text).duration(Duration.ofSeconds(42))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -47,7 +51,7 @@ class ConfigReaderTest {
             strings = {"5", "6M", "P1M", "1y", "off", "-5s", "-PT5S", "1h30", "1,5s", "1.000ms", "99999999999999999999d"
             })
     void rejectsAmbiguousAndInvalidDurations(String text) {
-        assertThatThrownBy(() -> with(text).duration(KEY, Duration.ZERO))
+        assertThatThrownBy(() -> as(Setting.RETENTION, text).duration(Duration.ZERO))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageStartingWith("'outbox.key' is '" + text + "'; it must be a duration");
     }
@@ -55,13 +59,13 @@ class ConfigReaderTest {
     @ParameterizedTest
     @CsvSource({"17, 17", "17B, 17", "1MB, 1000000", "1.5 mb, 1500000", "64KiB, 65536", "8Mi, 8388608"})
     void readsSizes(String text, long expected) {
-        assertThat(with(text).bytes(KEY, 1, 1, Integer.MAX_VALUE)).isEqualTo(expected);
+        assertThat(as(Setting.PAYLOAD_MAX_BYTES, text).bytes()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1M", "0", "0.5B", "1.000kB", "3GB", "MB", "99999999999999GB"})
     void rejectsAmbiguousAndInvalidSizes(String text) {
-        assertThatThrownBy(() -> with(text).bytes(KEY, 1, 1, Integer.MAX_VALUE))
+        assertThatThrownBy(() -> as(Setting.PAYLOAD_MAX_BYTES, text).bytes())
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageStartingWith("'outbox.key' is '" + text + "'; it must be a size from 1 to 2147483647 bytes");
     }

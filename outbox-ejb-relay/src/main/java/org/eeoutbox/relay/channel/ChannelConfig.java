@@ -13,9 +13,9 @@ import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.relay.messaging.MessagingConfig;
 import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MessagingKeys;
 
 /**
@@ -75,11 +75,8 @@ record ChannelConfig(Config config, Map<String, String> given, List<String> pref
     public Iterable<String> getPropertyNames() {
         Set<String> names = new HashSet<>(given.keySet());
         for (String prefix : prefixes) {
-            String variable = KnownKeys.variable(prefix);
             for (String key : config.getPropertyNames()) {
-                if (key.startsWith(prefix) || key.startsWith(variable)) {
-                    names.add(key.substring(prefix.length()));
-                }
+                ConfigKey.of(key).after(prefix).ifPresent(name -> names.add(name.text()));
             }
         }
         return names;

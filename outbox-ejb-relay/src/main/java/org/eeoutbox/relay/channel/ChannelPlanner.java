@@ -24,10 +24,8 @@ import org.eeoutbox.relay.channel.ChannelPlan.Transport;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerPlanner;
-import org.eeoutbox.relay.messaging.LostConnectors;
+import org.eeoutbox.relay.messaging.KeyAudit;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.KnownKeys;
-import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
@@ -75,8 +73,8 @@ final class ChannelPlanner {
                 }
                 unfed.withoutApi(ofOutbox).ifPresent(problems::add);
                 ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
-                LostConnectors lost = new KeyChecks(facts).lostConnectors();
-                planEach(ofOutbox, channels, plan -> withOutgoing(plan, reader, lost));
+                KeyAudit keys = new KeyChecks(facts).audit();
+                planEach(ofOutbox, channels, plan -> withOutgoing(plan, reader, keys));
                 relay = Optional.of(relaySettings(channels));
             }
         } catch (OutboxConfigurationException e) {
@@ -124,7 +122,7 @@ final class ChannelPlanner {
                 .orElse(plan);
     }
 
-    private ChannelPlan withOutgoing(ChannelPlan plan, ChannelReader reader, LostConnectors lost) {
+    private ChannelPlan withOutgoing(ChannelPlan plan, ChannelReader reader, KeyAudit keys) {
         String name = plan.name();
         unfed.requireOutgoing(name);
         String user = facts.users().get(name);
@@ -133,11 +131,7 @@ final class ChannelPlanner {
             throw new OutboxConfigurationException("The channel '" + name + "' belongs to the outbox, and the"
                     + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
         }
-        if (new ChannelProperties(config, MessagingKeys.channel(name), Map.of())
-                .value(ChannelProperties.CONNECTOR)
-                .isEmpty()) {
-            lost.requireNone(name);
-        }
+        keys.requireNoLostConnector(name);
         return plan.with(plan.isLocal() ? Outgoing.local(name) : toBroker(reader.read(name)));
     }
 
@@ -178,7 +172,6 @@ final class ChannelPlanner {
                         .forEach(each -> addParking(Parking.channel(plan.channel(), each), channels));
             }
         }
-        notices.addAll(unusedKeys(outgoingOf(channels).keySet()));
         return new DeploymentPlan(early.mode(), channels, Optional.of(relaySettings(channels)), notices, List.of());
     }
 
@@ -199,21 +192,6 @@ final class ChannelPlanner {
                     + " parked events need. Rename the channel or the consumer.");
         }
         channels.put(name, plan.with(Outgoing.local(name)));
-    }
-
-    private List<Notice> unusedKeys(Set<String> relayed) {
-        return new ConfigReader(config)
-                .keys().stream()
-                        .filter(key -> KnownKeys.channelOf(key)
-                                        .filter(name -> !relayed.contains(name))
-                                        .isPresent()
-                                && !KnownKeys.isGuessed(config, key))
-                        .map(key -> Notice.of(
-                                RelayLog.CHANNEL_SETTING,
-                                "The key '" + key
-                                        + "' names no channel of the relay and has no effect; the channels are "
-                                        + relayed + "."))
-                        .toList();
     }
 
     private RelaySettings relaySettings(Map<String, ChannelPlan> channels) {

@@ -3,17 +3,16 @@ package org.eeoutbox.relay.channel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
@@ -27,6 +26,7 @@ final class ChannelReader {
     private static final String NO_DOLLAR = "free of unset properties; write {aggregateType} and {eventType} without $";
 
     private final Config config;
+    private final ConfigKeys keys;
     private final Attributes.Sources sources;
     private final List<BrokerBinding> bindings = bindings();
     private final Predicate<String> takesDefaults;
@@ -43,6 +43,7 @@ final class ChannelReader {
             Predicate<String> takesDefaults) {
         this.takesDefaults = takesDefaults;
         this.config = config;
+        this.keys = new ConfigKeys(config);
         this.sources = new Attributes.Sources(config, maps, warnings);
     }
 
@@ -108,11 +109,7 @@ final class ChannelReader {
         for (String attribute :
                 List.of(DestinationTemplate.ATTRIBUTE, "destination", "routing-key", "topic", "address")) {
             String key = prefix + attribute;
-            String raw = StreamSupport.stream(config.getConfigSources().spliterator(), false)
-                    .map(source -> source.getValue(key))
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElse("");
+            String raw = keys.raw(key).orElse("");
             if (DOLLAR_PLACEHOLDER
                     .matcher(raw)
                     .results()
@@ -124,7 +121,7 @@ final class ChannelReader {
 
     /** Config hides a value with an unknown expression, which would send all events to the default destination. */
     private void requireExpanded(String key) {
-        if (sources.config().text(key).isEmpty() && sources.config().keys().contains(key)) {
+        if (sources.config().text(key).isEmpty() && keys.names().contains(key)) {
             String raw = config.getConfigValue(key).getRawValue();
             if (raw != null && raw.matches(".*\\$\\{[^:}]*}.*")) {
                 throw ConfigReader.invalid(key, raw, NO_DOLLAR);

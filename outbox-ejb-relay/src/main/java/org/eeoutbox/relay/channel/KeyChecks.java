@@ -5,36 +5,54 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerPlan;
+import org.eeoutbox.relay.consumer.RetrySettings;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.KeyAudit;
-import org.eeoutbox.relay.messaging.LostConnectors;
 import org.eeoutbox.spi.Channels;
 import org.jspecify.annotations.NullMarked;
 
-/** Compares the keys under {@code mp.messaging} with the application's channels. */
+/** Lists what a plan reads, and reports the configured keys that are left over. */
 @NullMarked
 record KeyChecks(DeploymentFacts facts) {
 
     private static final String STRICT = Setting.MESSAGING_STRICT.key();
 
-    LostConnectors lostConnectors() {
-        return new LostConnectors(facts.config(), names());
+    KeyAudit audit() {
+        Set<String> names = new TreeSet<>(Channels.configured(facts.config()));
+        facts.events().forEach(event -> names.add(Channels.of(event, facts.config())));
+        facts.eventsOfOtherWars().forEach(event -> names.add(Channels.of(event, facts.config())));
+        names.addAll(facts.consumers().channels());
+        names.addAll(facts.users().keySet());
+        return new KeyAudit(facts.config(), names);
     }
 
     /**
      * Logs the keys that have no effect in a refined plan.
      *
      * @param wholeApplication false in the test kit, where a test may leave out the beans that use a channel
-     * @return those keys
+     * @return those under {@code mp.messaging}
      * @throws OutboxConfigurationException instead, if the application asks for that
      */
     List<IgnoredKey> report(DeploymentPlan plan, boolean wholeApplication) {
+        logUnreadSettings(plan);
+        List<ChannelProperties> connected = plan.channels().values().stream()
+                .flatMap(each -> each.attributes(facts.config()))
+                .toList();
+        List<String> local = plan.channels().values().stream()
+                .filter(ChannelPlan::isLocal)
+                .map(ChannelPlan::name)
+                .toList();
         boolean strict =
                 new ConfigReader(facts.config()).get(Setting.MESSAGING_STRICT).flag();
-        List<IgnoredKey> ignored = KeyAudit.run(facts.config(), channels(plan), ChannelReader.bindings()).stream()
+        List<IgnoredKey> ignored = audit().ignored(connected, local, ChannelReader.bindings()).stream()
                 .filter(each -> wholeApplication || each.kind() != IgnoredKey.Kind.CHANNEL)
                 .toList();
         if (strict && !ignored.isEmpty()) {
@@ -49,24 +67,22 @@ record KeyChecks(DeploymentFacts facts) {
         return ignored;
     }
 
-    private KeyAudit.Channels channels(DeploymentPlan plan) {
-        return new KeyAudit.Channels(
-                plan.channels().values().stream()
-                        .flatMap(each -> each.attributes(facts.config()))
-                        .toList(),
-                plan.channels().values().stream()
-                        .filter(ChannelPlan::isLocal)
-                        .map(ChannelPlan::name)
-                        .collect(Collectors.toSet()),
-                names());
-    }
-
-    private Set<String> names() {
-        Set<String> names = new TreeSet<>(Channels.configured(facts.config()));
-        facts.events().forEach(event -> names.add(Channels.of(event, facts.config())));
-        facts.eventsOfOtherWars().forEach(event -> names.add(Channels.of(event, facts.config())));
-        names.addAll(facts.consumers().channels());
-        names.addAll(facts.users().keySet());
-        return names;
+    private void logUnreadSettings(DeploymentPlan plan) {
+        ConfigKeys keys = new ConfigKeys(facts.config());
+        List<String> consumed =
+                plan.consumers().stream().map(ConsumerPlan::channel).toList();
+        for (Setting setting : Setting.below("outbox.consumer.<")) {
+            keys.unread(setting, RetrySettings.scopes(setting, plan.consumers()))
+                    .forEach(key -> ConsumerLog.UNUSED_KEY.log(key.text(), consumed));
+        }
+        Set<String> relayed = new TreeSet<>(plan.relayed());
+        for (Setting setting : Setting.below("outbox.channel.<")) {
+            for (ConfigKey key : keys.unread(setting, relayed)) {
+                if (plan.relay().isPresent() && !key.isVariable()) {
+                    RelayLog.CHANNEL_SETTING.log("The key '" + key.text()
+                            + "' names no channel of the relay and has no effect; the channels are " + relayed + ".");
+                }
+            }
+        }
     }
 }

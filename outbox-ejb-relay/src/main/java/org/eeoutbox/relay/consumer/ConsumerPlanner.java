@@ -17,6 +17,8 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.relay.Notice;
@@ -24,7 +26,6 @@ import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
 
@@ -111,13 +112,13 @@ public final class ConsumerPlanner {
 
     /** {@code ..._INCOMING_ORDERS_LOOPBACK_GROUP_ID} also begins like the variables of the channel {@code orders}. */
     private boolean isVariableOfAnother(String key, String channel) {
-        String variable = KnownKeys.variable(key.replace("\"", ""));
-        return new ConfigReader(config).keys().contains(variable)
+        ConfigKey variable = ConfigKey.variableOf(key.replace("\"", ""));
+        return new ConfigKeys(config).hasVariable(variable.text())
                 && facts.channels().stream()
                         .flatMap(name -> Stream.of(name, name + LOOPBACK))
                         .filter(name -> name.length() > channel.length())
-                        .anyMatch(name -> variable.startsWith(
-                                KnownKeys.variable(MessagingKeys.incoming(name).replace("\"", ""))));
+                        .map(name -> MessagingKeys.incoming(name).replace("\"", ""))
+                        .anyMatch(prefix -> variable.after(prefix).isPresent());
     }
 
     /** A connector's channel is left to Reactive Messaging if that can serve its methods. */
@@ -231,7 +232,7 @@ public final class ConsumerPlanner {
 
     /** What the log is to say of the refined plans. */
     public List<Notice> notices(List<ConsumerPlan> plans, boolean relaying) {
-        List<Notice> notices = new ArrayList<>(RouteChecks.unusedKeys(plans, config));
+        List<Notice> notices = new ArrayList<>();
         for (ConsumerPlan plan : plans) {
             notices.addAll(plan.incoming()
                     .map(incoming -> notices(plan.channel(), incoming.properties()))

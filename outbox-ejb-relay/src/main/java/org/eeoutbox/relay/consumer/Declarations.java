@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.consumer;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,9 +8,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.spi.MessagingKeys;
 
 /** What the plan says of the names that outlive a deployment, for the test kit's contract check. Immutable. */
@@ -62,16 +61,13 @@ public record Declarations(List<ConsumerPlan> plans, ConsumerFacts facts, Config
     }
 
     private Set<String> inProfiles(String direction, String channel, String rest) {
-        Pattern key =
-                Pattern.compile("%[^.]+\\.mp\\.messaging\\." + direction + "\\.\"?" + Pattern.quote(channel) + rest);
-        Set<String> values = new HashSet<>();
-        config.getConfigSources()
-                .forEach(source -> source.getPropertyNames().stream()
-                        .filter(key.asMatchPredicate())
-                        .flatMap(name -> Stream.ofNullable(source.getValue(name)))
-                        .map(String::strip)
+        Pattern key = Pattern.compile("mp\\.messaging\\." + direction + "\\.\"?" + Pattern.quote(channel) + rest);
+        return new ConfigKeys(config)
+                .definitions().stream()
+                        .filter(each -> !each.profile().isEmpty()
+                                && key.matcher(each.key().text()).matches())
+                        .map(each -> each.value().strip())
                         .filter(value -> !value.isEmpty())
-                        .forEach(values::add));
-        return values;
+                        .collect(Collectors.toSet());
     }
 }

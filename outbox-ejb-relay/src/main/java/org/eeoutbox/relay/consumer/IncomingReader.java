@@ -147,12 +147,7 @@ record IncomingReader(
     }
 
     private Settings settings(String name, ChannelProperties channel) {
-        Map<String, String> attributes = new HashMap<>();
-        for (String key : channel.keys()) {
-            String attribute = key.substring(channel.prefix().length());
-            channel.value(attribute).ifPresent(value -> attributes.put(attribute, value));
-        }
-        return new Settings(name, channel.value(CONNECTOR).orElseThrow(), attributes, maps);
+        return new Settings(name, channel.value(CONNECTOR).orElseThrow(), channel.attributes(), maps);
     }
 
     private Optional<ConsumerBinding> binding(ChannelProperties channel) {

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
@@ -23,13 +25,12 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.KnownKeys;
 
 /** Reads and checks the retry keys of the application, of a channel and of its consumers. Each falls back to the one before. */
 public final class RetrySettings {
 
     /** Those that also take {@code <channel>@<consumer>} for the channel. */
-    static final List<Setting> OF_ONE_CONSUMER = List.of(
+    private static final List<Setting> OF_ONE_CONSUMER = List.of(
             Setting.CONSUMER_ATTEMPTS_MAX,
             Setting.CONSUMER_MIN_DELAY,
             Setting.CONSUMER_MAX_DELAY,
@@ -38,12 +39,12 @@ public final class RetrySettings {
 
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
-    private final Config config;
+    private final ConfigKeys keys;
     private final ConfigReader reader;
     private final ConsumerFacts facts;
 
     RetrySettings(Config config, ConsumerFacts facts) {
-        this.config = config;
+        this.keys = new ConfigKeys(config);
         this.reader = new ConfigReader(config);
         this.facts = facts;
     }
@@ -68,6 +69,18 @@ public final class RetrySettings {
     /** What stands for the channel in the keys of one of its consumers. */
     static String scope(String channel, String consumer) {
         return channel + Parking.SEPARATOR + consumer;
+    }
+
+    /** Lists the names for which these plans read a setting of {@code outbox.consumer.<channel>}. */
+    public static List<String> scopes(Setting setting, List<ConsumerPlan> plans) {
+        List<String> scopes = new ArrayList<>();
+        for (ConsumerPlan plan : plans) {
+            scopes.add(plan.channel());
+            if (OF_ONE_CONSUMER.contains(setting)) {
+                plan.methods().keySet().forEach(method -> scopes.add(scope(plan.channel(), method.consumerName())));
+            }
+        }
+        return scopes;
     }
 
     RetryPolicies read(String channel) {
@@ -165,29 +178,21 @@ public final class RetrySettings {
         return ConfigReader.invalid(key, reader.text(key).orElseThrow(), rule);
     }
 
-    /** An environment variable does not show where the channel's name ends, so {@link RouteChecks} only warns of those. */
+    /** An environment variable does not show where the channel's name ends, so it only gets a warning. */
     private void requireKnownConsumers(String channel, Collection<String> names) {
-        for (String key : reader.keys()) {
-            for (Setting setting : OF_ONE_CONSUMER) {
-                Optional<String> meant = consumerIn(key, channel + Parking.SEPARATOR, setting)
-                        .filter(name -> !names.contains(name))
-                        .or(() -> consumerIn(key, channel + '.', setting)
-                                .filter(names::contains)
-                                .filter(name -> !facts.channels().contains(channel + '.' + name)));
-                if (meant.isPresent() && !KnownKeys.isGuessed(config, key)) {
-                    String nearest = scope(channel, Spelling.nearest(meant.get(), names));
-                    throw new OutboxConfigurationException("'" + key + "' names no consumer of the channel '" + channel
+        for (Setting setting : OF_ONE_CONSUMER) {
+            for (ConfigKey key : keys.unread(setting, facts.channels())) {
+                String scope = setting.nameIn(key.text()).orElse("");
+                String name = scope.substring(Math.min(scope.length(), channel.length() + 1));
+                // A known consumer follows the wrong separator, or an unknown one follows the right one.
+                if (scope.equals(names.contains(name) ? channel + '.' + name : scope(channel, name))) {
+                    throw new OutboxConfigurationException("'" + key.text() + "' names no consumer of the channel '"
+                            + channel
                             + "', which has " + names + ". A consumer's name is the value of its @Idempotent, or else"
                             + " the simple name of its class. Did you mean '"
-                            + setting.key(nearest) + "'?");
+                            + setting.key(scope(channel, Spelling.nearest(name, names))) + "'?");
                 }
             }
         }
-    }
-
-    private static Optional<String> consumerIn(String key, String before, Setting setting) {
-        return setting.nameIn(key)
-                .filter(scope -> scope.startsWith(before))
-                .map(scope -> scope.substring(before.length()));
     }
 }

@@ -11,18 +11,12 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.relay.Notice;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MappedEvent;
 
-/** Finds consumers and settings that name the wrong channel. */
+/** Finds consumers that name the wrong channel, or share a name. */
 final class RouteChecks {
-
-    private static final List<Setting> SETTINGS = Setting.below("outbox.consumer.<");
 
     private RouteChecks() {}
 
@@ -69,30 +63,5 @@ final class RouteChecks {
                         + other.name() + ". Rename one class, or give it an @Idempotent name");
             }
         }
-    }
-
-    /** A warning for each {@code outbox.consumer} key or environment variable that names none of these channels. */
-    static List<Notice> unusedKeys(List<ConsumerPlan> plans, Config config) {
-        List<String> channels = plans.stream().map(ConsumerPlan::channel).toList();
-        List<String> used = plans.stream()
-                .flatMap(RouteChecks::keys)
-                .flatMap(key -> Stream.of(key, KnownKeys.variable(key)))
-                .toList();
-        return new ConfigReader(config)
-                .keys().stream()
-                        .filter(key -> !used.contains(key)
-                                && SETTINGS.stream()
-                                        .anyMatch(setting -> setting.matchesVariable(key)
-                                                || (setting.matches(key) && !KnownKeys.isGuessed(config, key))))
-                        .map(key -> Notice.of(ConsumerLog.UNUSED_KEY, key, channels))
-                        .toList();
-    }
-
-    private static Stream<String> keys(ConsumerPlan plan) {
-        return Stream.concat(
-                SETTINGS.stream().map(setting -> setting.key(plan.channel())),
-                plan.retries().consumers().keySet().stream()
-                        .map(consumer -> RetrySettings.scope(plan.channel(), consumer))
-                        .flatMap(scope -> RetrySettings.OF_ONE_CONSUMER.stream().map(setting -> setting.key(scope))));
     }
 }

@@ -2,12 +2,12 @@ package org.eeoutbox.relay.messaging;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
 import org.eeoutbox.spi.broker.KnownAttributes;
@@ -37,10 +37,11 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
                 : new AttributeCheck(connector, withCommon(known.outgoing()), known.incoming(), known.complete());
     }
 
-    static AttributeCheck ofConnector(String connector, KnownAttributes known, boolean complete) {
-        Set<String> read = withCommon(known.outgoing());
-        read.addAll(known.incoming());
-        return new AttributeCheck(connector, read, Set.of(), complete);
+    /** The list has one entry for each channel of the connector. */
+    static AttributeCheck ofConnector(String connector, List<KnownAttributes> known) {
+        Set<String> read = withCommon(known.get(0).outgoing());
+        read.addAll(known.get(0).incoming());
+        return new AttributeCheck(connector, read, Set.of(), known.stream().allMatch(KnownAttributes::complete));
     }
 
     private static Set<String> withCommon(Collection<String> attributes) {
@@ -53,21 +54,23 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
         return SECURITY.matcher(attribute).find() ? Kind.SECURITY : Kind.SETTING;
     }
 
-    /** Empty if the attribute, which is the key's end, is read or may be. */
-    Optional<IgnoredKey> check(WrittenKey key, String attribute) {
-        if (contains(read, key, attribute)) {
+    /** Empty if the attribute at the key's end is read or may be. */
+    Optional<IgnoredKey> check(ConfigKey key, ConfigKey end) {
+        if (read.stream().anyMatch(end::matches)) {
             return Optional.empty();
         }
-        boolean misdirected = contains(opposite, key, attribute);
+        String attribute = end.text();
+        boolean misdirected = opposite.stream().anyMatch(end::matches);
         Optional<String> typo =
-                names().filter(name -> Typos.isTypoOf(attribute, name)).findFirst();
+                names().filter(name -> Spelling.isTypoOf(attribute, name)).findFirst();
         // A plug-in's 'keys' is too short to be taken for the connector's 'key'.
-        boolean evident =
-                typo.filter(name -> misdirected || Typos.words(name).size() > 1).isPresent();
+        boolean evident = typo.filter(
+                        name -> misdirected || Spelling.words(name).size() > 1)
+                .isPresent();
         if (!complete && !evident) {
             return Optional.empty();
         }
-        String dotted = attribute.toLowerCase(Locale.ROOT).replace('_', '.');
+        String dotted = ConfigKey.dotted(attribute);
         String nearest = typo.orElseGet(() -> nearest(dotted));
         String prefix = key.text().substring(0, key.text().length() - attribute.length());
         boolean similar = typo.isPresent() || Spelling.isSimilar(dotted, nearest);
@@ -84,7 +87,7 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
 
     /** By its letters, {@code ssl.enabled} is closest to {@code enabled}, which would switch the channel off. */
     private String nearest(String attribute) {
-        return read.contains(KAFKA_PROTOCOL) && TLS_SWITCH.containsAll(Typos.words(attribute))
+        return read.contains(KAFKA_PROTOCOL) && TLS_SWITCH.containsAll(Spelling.words(attribute))
                 ? KAFKA_PROTOCOL
                 : Spelling.nearest(attribute, names().toList());
     }
@@ -94,15 +97,5 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
         return read.stream()
                 .filter(name -> !name.endsWith("*") && !name.contains("_"))
                 .filter(name -> Character.isLowerCase(name.charAt(0)));
-    }
-
-    private static boolean contains(Set<String> names, WrittenKey key, String attribute) {
-        return names.stream().anyMatch(name -> {
-            int length = name.length() - 1;
-            return name.endsWith("*")
-                    ? attribute.length() >= length
-                            && key.denotes(attribute.substring(0, length), name.substring(0, length))
-                    : key.denotes(attribute, name);
-        });
     }
 }

@@ -1,148 +1,200 @@
 package org.eeoutbox.relay.messaging;
 
 import static org.eeoutbox.internal.config.ChannelProperties.CONNECTOR;
+import static org.eeoutbox.internal.config.ChannelProperties.LOOPBACK;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.KnownAttributes;
 
 /**
- * Finds the keys under {@code mp.messaging} that concern the outbox's channels or connectors and have no effect. Each
- * prefix gets a rule, and a key is fine if any rule that applies accepts it: a variable's name does not show where the
- * channel's name ends.
+ * Compares the keys under {@code mp.messaging} with those that the outbox's channels and connectors read. Each prefix
+ * gets a rule, and a key is fine if any rule that applies accepts it: a variable's name does not show where the channel's
+ * name ends. An instance serves one plan.
  */
 public final class KeyAudit {
 
-    /**
-     * The application's channels.
-     *
-     * @param connected the messaging channels that the outbox publishes to or consumes from
-     * @param local the names of those that it delivers in process
-     * @param names all names, also those of Reactive Messaging's own channels
-     */
-    public record Channels(List<ChannelProperties> connected, Set<String> local, Set<String> names) {}
-
-    /** Gets a key and what follows the prefix. */
-    private interface Rule extends BiFunction<WrittenKey, String, Optional<IgnoredKey>> {
+    private interface Rule {
         Rule ACCEPT = (key, attribute) -> Optional.empty();
+
+        Optional<IgnoredKey> check(ConfigKey key, ConfigKey attribute);
     }
 
-    private static final Pattern UNEXPANDED = Pattern.compile("\\$\\{[^:}]+}\\s*");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:}]+)}\\s*");
     private static final List<String> KAFKA_CONNECTORS = List.of("outbox-kafka", "smallrye-kafka", "liberty-kafka");
     private static final String INCOMING = "mp.messaging.incoming.";
     private static final String OUTGOING = "mp.messaging.outgoing.";
+    private static final Comparator<String> LONGEST_FIRST =
+            Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder());
 
     private final Config config;
     private final ConfigReader reader;
-    private final List<BrokerBinding> bindings;
-    private final Map<String, Rule> rules = new TreeMap<>();
+    private final ConfigKeys all;
+    private final Set<String> channels;
+
+    /** Those that are meant for Reactive Messaging and have a value in the active profile. */
+    private final List<ConfigKey> keys;
+
+    /** In any profile, and with any value. */
+    private final List<ConfigKeys.Definition> connectorKeys;
+
+    private final Map<String, Rule> rules = new TreeMap<>(LONGEST_FIRST);
 
     /** The prefixes whose misspellings are reported. */
-    private final Set<String> ofOutbox = new TreeSet<>();
+    private final Set<String> ofOutbox = new TreeSet<>(LONGEST_FIRST);
 
-    /** From the sources, since some servers list the keys of other profiles only there. */
-    private final List<String> connectorKeys;
-
-    private KeyAudit(Config config, List<BrokerBinding> bindings) {
+    /** The channels are all that the application uses, also those of Reactive Messaging. */
+    public KeyAudit(Config config, Set<String> channels) {
         this.config = config;
         this.reader = new ConfigReader(config);
-        this.bindings = bindings;
-        this.connectorKeys = sources()
-                .flatMap(source -> Stream.ofNullable(source.getPropertyNames()))
-                .flatMap(Set::stream)
-                .filter(name -> name.toLowerCase(Locale.ROOT).endsWith(CONNECTOR))
+        this.all = new ConfigKeys(config);
+        this.channels = new TreeSet<>(channels);
+        this.keys = all.written()
+                .filter(key -> key.afterTypoOf("mp.messaging.").isPresent())
+                .filter(key -> reader.text(key.text()).isPresent())
+                .toList();
+        this.connectorKeys = all.definitions().stream()
+                .filter(each -> each.key().matches("*" + CONNECTOR))
                 .toList();
     }
 
-    /** Lists the keys. The bindings come with the highest priority first. */
-    public static List<IgnoredKey> run(Config config, Channels channels, List<BrokerBinding> bindings) {
-        List<WrittenKey> keys = WrittenKey.all(config);
+    /**
+     * Looks for a key that was evidently meant to give one of the outbox's channels the connector that it lacks.
+     *
+     * @throws OutboxConfigurationException with the key as it is written and as it should be
+     */
+    public void requireNoLostConnector(String channel) {
+        for (String prefix : List.of(MessagingKeys.channel(channel), MessagingKeys.incoming(channel))) {
+            if (properties(prefix).value(CONNECTOR).isPresent()) {
+                return;
+            }
+            for (ConfigKey key : keys) {
+                boolean meant = Spelling.isTypoOf(key.text(), prefix + CONNECTOR)
+                        || (Spelling.isTypoOf(key.head().text(), prefix)
+                                && knownConnector(key).isPresent());
+                if (meant && !isOfAnother(key, channel) && !isOfDisabledChannel(key)) {
+                    throw new OutboxConfigurationException("The channel '" + channel + "' has no connector, because '"
+                            + key.text() + "' has no effect. Its events would not pass through a broker. Write '"
+                            + key.spell(unquoted(prefix) + CONNECTOR)
+                            + "' instead, or remove the key if the channel is meant to be local.");
+                }
+            }
+        }
+    }
 
-        KeyAudit audit = new KeyAudit(config, bindings);
-        audit.addConnected(channels);
-        channels.local().forEach(audit::addLocal);
-        channels.names().stream()
+    private boolean isOfAnother(ConfigKey key, String channel) {
+        return channels.stream()
+                .filter(other -> !other.equals(channel))
                 .flatMap(KeyAudit::prefixes)
-                .forEach(prefix -> audit.rules.putIfAbsent(prefix, Rule.ACCEPT));
-        keys.forEach(key -> audit.addIfUnusedChannel(key, channels.names()));
-        return Stream.concat(
-                        keys.stream().flatMap(key -> audit.check(key).stream()),
-                        channels.local().stream().sorted().flatMap(audit::unexpandedConnectors))
-                .toList();
+                .anyMatch(key.head()::is);
     }
 
-    private static Stream<String> prefixes(String channel) {
-        return Stream.of(channel, channel + ChannelProperties.LOOPBACK).flatMap(LostConnectors::prefixes);
+    private boolean isOfDisabledChannel(ConfigKey connectorKey) {
+        return reader.text(connectorKey.head().meant() + "enabled")
+                .map(config.getConverter(Boolean.class).orElseThrow()::convert)
+                .equals(Optional.of(false));
     }
 
-    private void addConnected(Channels channels) {
-        Map<String, ChannelProperties> all = new TreeMap<>();
-        channels.names().stream()
+    /**
+     * Lists the keys that have no effect.
+     *
+     * @param connected the messaging channels that the outbox publishes to or consumes from
+     * @param local the names of those that it delivers in process
+     * @param bindings with the highest priority first
+     */
+    public List<IgnoredKey> ignored(
+            List<ChannelProperties> connected, List<String> local, List<BrokerBinding> bindings) {
+        Map<String, List<ChannelProperties>> users = byConnector(connected);
+        users.keySet().forEach(connector -> addConnector(connector, users.get(connector), connected, bindings));
+        for (String connector : KAFKA_CONNECTORS) {
+            if (!users.containsKey(connector)
+                    && connectorKeys.stream().noneMatch(each -> each.value().equals(connector))) {
+                rules.putIfAbsent(
+                        MessagingKeys.connector(connector), (key, attribute) -> leftBehind(key, attribute, connected));
+            }
+        }
+        local.forEach(this::addLocal);
+        channels.forEach(channel -> addIfAbsent(channel, Rule.ACCEPT));
+        keys.forEach(this::addIfUnusedChannel);
+
+        List<IgnoredKey> ignored = new ArrayList<>();
+        keys.forEach(key -> check(key).ifPresent(ignored::add));
+        for (String channel : local) {
+            prefixes(channel)
+                    .forEach(prefix ->
+                            unsetReference(prefix + CONNECTOR, channel).ifPresent(ignored::add));
+        }
+        return ignored;
+    }
+
+    private Optional<IgnoredKey> check(ConfigKey key) {
+        List<Optional<IgnoredKey>> verdicts = new ArrayList<>();
+        rules.forEach(
+                (prefix, rule) -> key.after(prefix).ifPresent(attribute -> verdicts.add(rule.check(key, attribute))));
+        if (!verdicts.isEmpty()) {
+            return verdicts.contains(Optional.empty()) ? Optional.empty() : verdicts.get(0);
+        }
+        for (String prefix : ofOutbox) {
+            Optional<ConfigKey> attribute = key.afterTypoOf(prefix);
+            if (attribute.isPresent() && !isReadAs(key, prefix + attribute.get().text())) {
+                return misplaced(prefix).check(key, attribute.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Some servers do read a variable that has a hyphen. */
+    private boolean isReadAs(ConfigKey key, String intended) {
+        return key.isVariable()
+                && ConfigKey.variableOf(key.text()).is(intended)
+                && reader.text(key.text()).equals(reader.text(ConfigKey.dotted(intended)));
+    }
+
+    private Map<String, List<ChannelProperties>> byConnector(List<ChannelProperties> connected) {
+        Map<String, ChannelProperties> byPrefix = new TreeMap<>();
+        channels.stream()
                 .flatMap(name -> Stream.of(MessagingKeys.channel(name), MessagingKeys.incoming(name)))
-                .forEach(prefix -> all.put(prefix, new ChannelProperties(config, prefix, Map.of())));
-        channels.connected().forEach(channel -> all.put(channel.prefix(), channel));
-        Map<String, List<ChannelProperties>> byConnector = new TreeMap<>();
-        for (ChannelProperties channel : all.values()) {
+                .forEach(prefix -> byPrefix.put(prefix, properties(prefix)));
+        connected.forEach(channel -> byPrefix.put(channel.prefix(), channel));
+        Map<String, List<ChannelProperties>> users = new TreeMap<>();
+        for (ChannelProperties channel : byPrefix.values()) {
             channel.value(CONNECTOR)
-                    .ifPresent(connector -> byConnector
-                            .computeIfAbsent(connector, name -> new ArrayList<>())
+                    .ifPresent(name -> users.computeIfAbsent(name, any -> new ArrayList<>())
                             .add(channel));
         }
-        byConnector.forEach((connector, users) -> addConnector(connector, users, channels.connected()));
-        KAFKA_CONNECTORS.stream()
-                .filter(connector -> !byConnector.containsKey(connector) && !isUsedInAnyProfile(connector))
-                .forEach(connector -> rules.putIfAbsent(
-                        MessagingKeys.connector(connector),
-                        (key, attribute) -> leftBehind(key, attribute, channels.connected())));
-    }
-
-    private boolean isUsedInAnyProfile(String connector) {
-        return sources()
-                .anyMatch(source -> connectorKeys.stream().anyMatch(key -> connector.equals(source.getValue(key))));
-    }
-
-    /** A security setting of another Kafka connector that a channel lacks, as after a change of its connector. */
-    private static Optional<IgnoredKey> leftBehind(WrittenKey key, String attribute, List<ChannelProperties> channels) {
-        if (AttributeCheck.kindOf(attribute) != Kind.SECURITY) {
-            return Optional.empty();
-        }
-        String dotted = attribute.toLowerCase(Locale.ROOT).replace('_', '.');
-        return channels.stream()
-                .filter(channel -> channel.isEnabled() && channel.value(dotted).isEmpty())
-                .flatMap(channel -> channel.value(CONNECTOR).stream())
-                .filter(KAFKA_CONNECTORS::contains)
-                .findFirst()
-                .map(connector -> misplaced(key, MessagingKeys.connector(connector), attribute));
+        return users;
     }
 
     /** Reactive Messaging's own channels are not checked, but their plug-ins may read the connector's shared keys. */
-    private void addConnector(String connector, List<ChannelProperties> users, List<ChannelProperties> connected) {
+    private void addConnector(
+            String connector,
+            List<ChannelProperties> users,
+            List<ChannelProperties> connected,
+            List<BrokerBinding> bindings) {
         List<KnownAttributes> known = new ArrayList<>();
         Set<String> shared = new TreeSet<>();
         for (ChannelProperties channel : users) {
-            Optional<KnownAttributes> attributes = knownAttributes(connector, channel);
+            Optional<KnownAttributes> attributes = knownAttributes(connector, channel, bindings);
             attributes.ifPresent(known::add);
             if (channel.isEnabled() && (connected.contains(channel) || connector.startsWith("outbox-"))) {
                 boolean incoming = channel.prefix().startsWith(INCOMING);
@@ -151,26 +203,19 @@ public final class KeyAudit {
                         .orElse(Rule.ACCEPT);
                 add(channel.ownPrefixes(), rule);
                 shared.addAll(channel.sharedPrefixes());
-                addUnreadSpelling(channel);
+                addUnreadSpelling(channel.prefix(), incoming);
             }
         }
-        boolean complete = known.stream().allMatch(KnownAttributes::complete);
-        add(
-                shared,
-                known.isEmpty() ? Rule.ACCEPT : AttributeCheck.ofConnector(connector, known.get(0), complete)::check);
+        add(shared, known.isEmpty() ? Rule.ACCEPT : AttributeCheck.ofConnector(connector, known)::check);
     }
 
-    private Optional<KnownAttributes> knownAttributes(String connector, ChannelProperties channel) {
-        Map<String, String> configured = new HashMap<>();
-        for (String key : channel.keys()) {
-            String attribute = key.substring(channel.prefix().length());
-            channel.value(attribute).ifPresent(value -> configured.put(attribute, value));
-        }
+    private static Optional<KnownAttributes> knownAttributes(
+            String connector, ChannelProperties channel, List<BrokerBinding> bindings) {
         try {
             return bindings.stream()
                     .filter(binding -> binding.supports(connector))
                     .findFirst()
-                    .flatMap(binding -> binding.knownAttributes(connector, configured));
+                    .flatMap(binding -> binding.knownAttributes(connector, channel.attributes()));
         } catch (LinkageError e) {
             // The connector reports its missing client, unless the server keeps that to itself.
             return Optional.empty();
@@ -178,14 +223,66 @@ public final class KeyAudit {
     }
 
     /** The name without its quotes where the connector's key has them, and the direction that the channel lacks. */
-    private void addUnreadSpelling(ChannelProperties channel) {
-        String prefix = channel.prefix();
-        Rule misplaced = (key, attribute) -> Optional.of(misplaced(key, prefix, attribute));
-        rules.putIfAbsent(prefix.replace("\"", ""), misplaced);
-        String opposite =
-                prefix.startsWith(INCOMING) ? prefix.replace(INCOMING, OUTGOING) : prefix.replace(OUTGOING, INCOMING);
-        if (!mentionsConnector(opposite) && !mentionsConnector(opposite.replace("\"", ""))) {
-            rules.putIfAbsent(opposite, misplaced);
+    private void addUnreadSpelling(String prefix, boolean incoming) {
+        rules.putIfAbsent(unquoted(prefix), misplaced(prefix));
+        String opposite = incoming ? prefix.replace(INCOMING, OUTGOING) : prefix.replace(OUTGOING, INCOMING);
+        if (!mentionsConnector(opposite) && !mentionsConnector(unquoted(opposite))) {
+            rules.putIfAbsent(opposite, misplaced(prefix));
+        }
+    }
+
+    /** A security setting of another Kafka connector that a channel lacks, as after a change of its connector. */
+    private static Optional<IgnoredKey> leftBehind(
+            ConfigKey key, ConfigKey attribute, List<ChannelProperties> connected) {
+        return connected.stream()
+                .filter(channel -> AttributeCheck.kindOf(attribute.text()) == Kind.SECURITY
+                        && channel.isEnabled()
+                        && channel.value(ConfigKey.dotted(attribute.text())).isEmpty())
+                .flatMap(channel -> channel.value(CONNECTOR).stream())
+                .filter(KAFKA_CONNECTORS::contains)
+                .findFirst()
+                .flatMap(connector ->
+                        misplaced(MessagingKeys.connector(connector)).check(key, attribute));
+    }
+
+    /** Attributes may wait for a connector that only another profile sets. */
+    private void addLocal(String channel) {
+        String connector = unquoted(MessagingKeys.channel(channel)) + CONNECTOR;
+        Rule unconnected = (key, attribute) -> Optional.of(new IgnoredKey(
+                key.text(),
+                Kind.SETTING,
+                "the channel '" + channel + "' is local, because '" + key.spell(connector) + "' is not set."));
+        addIfAbsent(channel, prefixes(channel).anyMatch(this::mentionsConnector) ? Rule.ACCEPT : unconnected);
+        prefixes(channel).forEach(ofOutbox::add);
+    }
+
+    private Optional<IgnoredKey> unsetReference(String key, String channel) {
+        Matcher reference = REFERENCE.matcher(all.raw(key).orElse(""));
+        if (!reference.matches() || reader.text(reference.group(1)).isPresent()) {
+            return Optional.empty();
+        }
+        String advice = "it refers to a property that is not set, so the channel '" + channel
+                + "' is local. If that is intended, give the reference an empty default, as in ${name:}.";
+        return Optional.of(new IgnoredKey(key, Kind.SETTING, advice));
+    }
+
+    /** It may be another application's, so only a connector of the outbox is reported, and none of its attributes. */
+    private void addIfUnusedChannel(ConfigKey key) {
+        boolean ofChannel = key.after(INCOMING).or(() -> key.after(OUTGOING)).isPresent();
+        if (!ofChannel
+                || !key.matches("*." + CONNECTOR)
+                || rules.keySet().stream().anyMatch(key.head()::is)) {
+            return;
+        }
+        String prefix = key.head().text();
+        if (isOfDisabledChannel(key)) {
+            rules.put(prefix, Rule.ACCEPT);
+        } else if (ofOutbox.stream().noneMatch(known -> Spelling.isTypoOf(prefix, known))) {
+            boolean own = knownConnector(key).orElse("").startsWith("outbox-");
+            String advice =
+                    "no event and no consumer uses that channel. The application's channels are " + channels + ".";
+            IgnoredKey unused = new IgnoredKey(key.text(), Kind.CHANNEL, advice);
+            rules.put(prefix, (each, attribute) -> own && each.equals(key) ? Optional.of(unused) : Optional.empty());
         }
     }
 
@@ -194,103 +291,38 @@ public final class KeyAudit {
         ofOutbox.addAll(prefixes);
     }
 
-    /** Attributes may wait for a connector that only another profile sets. */
-    private void addLocal(String channel) {
-        Rule unconnected = (key, attribute) -> Optional.of(new IgnoredKey(
-                key.text(),
-                Kind.SETTING,
-                "the channel '" + channel + "' is local, because '"
-                        + key.spell(MessagingKeys.channel(channel).replace("\"", "") + CONNECTOR) + "' is not set."));
-        Rule rule = LostConnectors.prefixes(channel).anyMatch(this::mentionsConnector) ? Rule.ACCEPT : unconnected;
-        prefixes(channel).forEach(prefix -> rules.putIfAbsent(prefix, rule));
-        LostConnectors.prefixes(channel).forEach(ofOutbox::add);
+    private void addIfAbsent(String channel, Rule rule) {
+        Stream.concat(prefixes(channel), prefixes(channel + LOOPBACK))
+                .forEach(prefix -> rules.putIfAbsent(prefix, rule));
     }
 
-    /** Reads the sources, because servers drop such a value or expand it to nothing. */
-    private Stream<IgnoredKey> unexpandedConnectors(String channel) {
-        return LostConnectors.prefixes(channel)
-                .map(prefix -> prefix + CONNECTOR)
-                .filter(key -> sources()
-                        .map(source -> source.getValue(key))
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .filter(UNEXPANDED.asMatchPredicate().and(this::isUnset))
-                        .isPresent())
-                .map(
-                        key -> new IgnoredKey(
-                                key,
-                                Kind.SETTING,
-                                "it refers to a property that is not set, so the channel '" + channel
-                                        + "' is local. If that is intended, give the reference an empty default, as in ${name:}."));
-    }
-
-    private boolean isUnset(String reference) {
-        return reader.text(reference.strip().replaceAll("^\\$\\{|}$", "")).isEmpty();
-    }
-
-    private Stream<ConfigSource> sources() {
-        return StreamSupport.stream(config.getConfigSources().spliterator(), false);
-    }
-
-    /** In any profile, and with any value. */
     private boolean mentionsConnector(String prefix) {
-        String key = prefix + CONNECTOR;
-        String variable = KnownKeys.variable(key);
-        return connectorKeys.stream().anyMatch(name -> name.endsWith(key) || name.endsWith(variable));
+        return connectorKeys.stream().anyMatch(each -> each.key().matches("*" + prefix + CONNECTOR));
     }
 
-    /** It may be another application's, so only a connector of the outbox is reported, and none of its attributes. */
-    private void addIfUnusedChannel(WrittenKey key, Set<String> names) {
-        String prefix = key.head();
-        if (!key.denotes(key.text().substring(prefix.length()), CONNECTOR)
-                || key.after(INCOMING).or(() -> key.after(OUTGOING)).isEmpty()
-                || rules.keySet().stream().anyMatch(known -> key.denotes(prefix, known))) {
-            return;
-        }
-        if (key.isOfDisabledChannel(config)) {
-            rules.put(prefix, Rule.ACCEPT);
-        } else if (ofOutbox.stream().noneMatch(known -> Typos.isTypoOf(prefix, known))) {
-            boolean own = reader.text(key.text())
-                    .flatMap(ChannelProperties::knownConnector)
-                    .filter(connector -> connector.startsWith("outbox-"))
-                    .isPresent();
-            IgnoredKey unused = new IgnoredKey(
-                    key.text(),
-                    Kind.CHANNEL,
-                    "no event and no consumer uses that channel. The application's channels are " + new TreeSet<>(names)
-                            + ".");
-            rules.put(prefix, (each, attribute) -> Optional.of(unused).filter(any -> own && each.equals(key)));
-        }
+    private Optional<String> knownConnector(ConfigKey key) {
+        return reader.text(key.text()).flatMap(ChannelProperties::knownConnector);
     }
 
-    private Optional<IgnoredKey> check(WrittenKey key) {
-        List<Optional<IgnoredKey>> verdicts = rules.entrySet().stream()
-                .filter(rule -> key.after(rule.getKey()).isPresent())
-                .sorted(Comparator.comparingInt(rule -> -rule.getKey().length()))
-                .flatMap(rule -> key.after(rule.getKey()).stream()
-                        .map(attribute -> rule.getValue().apply(key, attribute)))
-                .toList();
-        if (!verdicts.isEmpty()) {
-            return verdicts.stream().allMatch(Optional::isPresent) ? verdicts.get(0) : Optional.empty();
-        }
-        return ofOutbox.stream()
-                .sorted(Comparator.comparingInt(prefix -> -prefix.length()))
-                .flatMap(prefix -> key.afterTypoOf(prefix).stream()
-                        .filter(attribute -> !isReadAs(key, prefix + attribute))
-                        .map(attribute -> misplaced(key, prefix, attribute)))
-                .findFirst();
+    private ChannelProperties properties(String prefix) {
+        return new ChannelProperties(config, prefix, Map.of());
     }
 
-    /** Some servers do read a variable that has a hyphen. */
-    private boolean isReadAs(WrittenKey key, String intended) {
-        String dotted = intended.toLowerCase(Locale.ROOT).replace('_', '.');
-        return key.isVariable()
-                && KnownKeys.variable(key.text()).equals(KnownKeys.variable(intended))
-                && reader.text(key.text()).equals(reader.text(dotted));
+    private static Rule misplaced(String intendedPrefix) {
+        return (key, attribute) -> Optional.of(new IgnoredKey(
+                key.text(),
+                AttributeCheck.kindOf(attribute.text()),
+                "did you mean '" + key.spell(intendedPrefix + attribute.text()) + "'?"));
     }
 
-    private static IgnoredKey misplaced(WrittenKey key, String prefix, String attribute) {
-        return new IgnoredKey(
-                key.text(), AttributeCheck.kindOf(attribute), "did you mean '" + key.spell(prefix + attribute) + "'?");
+    /** A name with a dot stands with and without quotes. */
+    private static Stream<String> prefixes(String channel) {
+        return Stream.of(MessagingKeys.channel(channel), MessagingKeys.incoming(channel))
+                .flatMap(prefix -> Stream.of(prefix, unquoted(prefix)))
+                .distinct();
+    }
+
+    private static String unquoted(String prefix) {
+        return prefix.replace("\"", "");
     }
 }

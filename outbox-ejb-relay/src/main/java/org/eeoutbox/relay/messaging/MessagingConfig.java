@@ -13,8 +13,8 @@ import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.eeoutbox.internal.config.ChannelProperties;
-import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 
 /** A configuration in which some channels have their effective attributes. Other keys are unchanged. Thread-safe. */
 public final class MessagingConfig implements Config {
@@ -36,7 +36,7 @@ public final class MessagingConfig implements Config {
         this.base = base;
         this.channels = List.copyOf(channels);
         base.getPropertyNames().forEach(names::add);
-        Set<String> listed = new ConfigReader(base).keys();
+        ConfigKeys listed = new ConfigKeys(base);
         names.removeIf(name -> isMisreadVariable(name, listed));
         // Reactive Messaging would take the unquoted keys of "shop.orders" for those of a channel "shop".
         channels.stream()
@@ -63,19 +63,18 @@ public final class MessagingConfig implements Config {
      * SmallRye Config lists {@code ..._ORDER_EVENTS_TOPIC} as {@code ...order.events.topic}. Reactive Messaging would
      * take that for a channel "order", and fail for its lack of a connector.
      */
-    private boolean isMisreadVariable(String name, Set<String> listed) {
+    private boolean isMisreadVariable(String name, ConfigKeys listed) {
         Matcher apparent = CHANNEL_PREFIX.matcher(name);
-        if (!apparent.lookingAt() || !listed.contains(KnownKeys.variable(name))) {
+        if (!apparent.lookingAt() || !listed.hasVariable(name)) {
             return false;
         }
         boolean exists = getOptionalValue(apparent.group() + ChannelProperties.CONNECTOR, String.class)
                 .isPresent();
         return channels.stream()
                 .flatMap(channel -> channel.ownPrefixes().stream())
-                .map(KnownKeys::variable)
                 .anyMatch(ours -> exists
-                        ? KnownKeys.variable(apparent.group()).equals(ours)
-                        : KnownKeys.variable(name).startsWith(ours));
+                        ? ConfigKey.variableOf(apparent.group()).is(ours)
+                        : ConfigKey.variableOf(name).after(ours).isPresent());
     }
 
     private Optional<String> effective(String key) {

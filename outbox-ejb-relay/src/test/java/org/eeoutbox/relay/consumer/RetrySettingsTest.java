@@ -22,6 +22,9 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.RelayConfig.Retry;
 import org.eeoutbox.spi.KnownKeys;
@@ -58,6 +61,14 @@ class RetrySettingsTest {
                 .orElseThrow();
     }
 
+    private static List<ConfigKey> unread(Map<String, String> settings) {
+        ConfigKeys keys = new ConfigKeys(config(settings));
+        List<ConsumerPlan> plans = List.of(plan(settings));
+        return Setting.below("outbox.consumer.<").stream()
+                .flatMap(setting -> keys.unread(setting, RetrySettings.scopes(setting, plans)).stream())
+                .toList();
+    }
+
     private static String verdict(RetryPolicy policy, Throwable failure) {
         return policy.ruleFor(failure)
                 .map(rule -> rule.retryAfter().map(Duration::toString).orElse("permanent"))
@@ -83,7 +94,7 @@ class RetrySettingsTest {
                 .isEqualTo(new RetryPolicy(
                         new Retry(300, Duration.ofMinutes(10), Duration.ofMinutes(10)), true, List.of()));
         assertThat(KnownKeys.strangers(config(settings))).isEmpty();
-        assertThat(RouteChecks.unusedKeys(List.of(plan), config(settings))).isEmpty();
+        assertThat(unread(settings)).isEmpty();
     }
 
     @ParameterizedTest
@@ -91,8 +102,7 @@ class RetrySettingsTest {
     void aVariableThatNamesNoConsumerIsWarnedOf(String variable, int warnings) {
         Map<String, String> settings = Map.of(variable, "3");
 
-        assertThat(RouteChecks.unusedKeys(List.of(plan(settings)), config(settings)))
-                .hasSize(warnings);
+        assertThat(unread(settings)).hasSize(warnings);
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
@@ -104,8 +105,8 @@ final class MissingRelay {
 
     /** Unlike the other connectors, outbox-kafka builds on the relay's classes. */
     private static Stream<String> consumerSettings(Config config) {
-        return new ConfigReader(config)
-                .keys().stream()
+        return new ConfigKeys(config)
+                .names().stream()
                         .filter(key -> key.startsWith("outbox.consumer.")
                                 || (key.startsWith("mp.messaging.incoming.")
                                         && key.endsWith(".connector")

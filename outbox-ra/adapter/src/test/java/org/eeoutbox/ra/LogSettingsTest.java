@@ -12,6 +12,7 @@ import java.util.Properties;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +77,8 @@ class LogSettingsTest {
                 new Class<?>[] {Config.class},
                 (proxy, method, arguments) -> Optional.of(text));
         try {
-            Duration expected = new ConfigReader(config).duration(key, Duration.ZERO);
+            Duration expected =
+                    new ConfigReader(config).get(Setting.CDC_CHECK_INTERVAL).duration();
             assertThat(settings(values).checkInterval()).isEqualTo(expected);
         } catch (OutboxConfigurationException refused) {
             assertThatThrownBy(() -> settings(values)).isInstanceOf(InvalidPropertyException.class);

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
@@ -51,10 +52,11 @@ record Destinations(Config config) {
     /** Each as a prefix, such as {@code %prod.}. */
     private Set<String> profiles() {
         Set<String> profiles = new TreeSet<>();
-        config.getConfigSources()
-                .forEach(source -> source.getPropertyNames().stream()
-                        .filter(name -> name.matches("%[^.]+\\.mp\\.messaging\\..*"))
-                        .forEach(name -> profiles.add(profileOf(name))));
+        for (ConfigKeys.Definition each : new ConfigKeys(config).definitions()) {
+            if (!each.profile().isEmpty() && each.key().text().startsWith("mp.messaging.")) {
+                profiles.add(each.profile());
+            }
+        }
         return profiles;
     }
 
@@ -96,13 +98,11 @@ record Destinations(Config config) {
     }
 
     private Optional<String> value(String profile, String prefix, String attribute) {
-        if (!profile.equals(NO_PROFILE)) {
-            for (var source : config.getConfigSources()) {
-                String value = source.getValue(profile + prefix + attribute);
-                if (value != null) {
-                    return Optional.of(value.strip()).filter(text -> !text.isEmpty());
-                }
-            }
+        Optional<String> ofProfile = profile.equals(NO_PROFILE)
+                ? Optional.empty()
+                : new ConfigKeys(config).raw(profile + prefix + attribute);
+        if (ofProfile.isPresent()) {
+            return ofProfile.map(String::strip).filter(text -> !text.isEmpty());
         }
         return new ChannelProperties(config, prefix, Map.of()).value(attribute);
     }
