@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.capture.ScheduledRows;
-import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.ScheduledEvents;

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.spi.EventClasses;
 
 /**
@@ -122,16 +123,9 @@ final class RegistryFailures {
     private static Optional<Object> read(Object owner, String getters) {
         Object value = owner;
         for (String getter : getters.split("\\.", -1)) {
-            try {
-                value = value.getClass().getMethod(getter).invoke(value);
-            } catch (ReflectiveOperationException e) {
-                return Optional.empty();
-            }
-            if (value == null) {
-                return Optional.empty();
-            }
+            value = Reflection.tryCall(value, getter);
         }
-        return Optional.of(value);
+        return Optional.ofNullable(value);
     }
 
     private static String shortened(String text) {

@@ -3,22 +3,15 @@ package org.eeoutbox.jpa.capture;
 import java.lang.reflect.Member;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.jpa.capture.metadata.Members;
+import org.eeoutbox.jpa.capture.metadata.TextMember;
 
 /** Reads the member of an event that holds the aggregate's id: one marked {@link AggregateId}, or a configured one. */
 final class AggregateIdAccessor {
-
-    private static final Set<Class<?>> ID_TYPES = Set.of(
-            UUID.class, int.class, Integer.class, long.class, Long.class, short.class, Short.class, BigInteger.class);
 
     private final TextMember member;
 
@@ -43,48 +36,19 @@ final class AggregateIdAccessor {
 
     /** A member that the configuration names, by the name of a record component, method, property or field. */
     static AggregateIdAccessor of(Class<?> eventClass, String name, String key) {
-        return member(eventClass, name)
+        return Members.named(eventClass, name)
                 .map(member ->
                         checked(member, "'" + key + "' names '" + name + "' of " + eventClass.getName() + ", which"))
                 .orElseThrow(() -> new OutboxConfigurationException("'" + key + "' is '" + name + "', and "
-                        + eventClass.getName() + " has no method '" + name + "()' or '" + getter(name) + "()' without"
+                        + eventClass.getName() + " has no method '" + name + "()' or '" + Members.getter(name)
+                        + "()' without"
                         + " parameters and no field '" + name + "'. Name the one that holds the aggregate's id."));
-    }
-
-    static Optional<Member> member(Class<?> eventClass, String name) {
-        Set<Class<?>> types = EventClasses.hierarchy(eventClass);
-        return Stream.of(methods(types, name), methods(types, getter(name)), fields(types, name))
-                .flatMap(Function.identity())
-                .findFirst();
-    }
-
-    private static String getter(String name) {
-        return "get" + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
-    }
-
-    private static Stream<Member> methods(Set<Class<?>> types, String name) {
-        return types.stream()
-                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-                .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0)
-                .filter(method -> !method.isBridge())
-                .map(Member.class::cast);
-    }
-
-    private static Stream<Member> fields(Set<Class<?>> types, String name) {
-        return types.stream()
-                .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                .filter(field -> field.getName().equals(name))
-                .map(Member.class::cast);
     }
 
     /** Checks that the member can be read and is of a type that makes a key. */
     private static AggregateIdAccessor checked(Member member, String subject) {
-        return new AggregateIdAccessor(TextMember.of(
-                member, subject, AggregateIdAccessor::isIdType, "Use a String, a UUID, an integer or an enum."));
-    }
-
-    static boolean isIdType(Class<?> type) {
-        return ID_TYPES.contains(type) || type.isEnum() || CharSequence.class.isAssignableFrom(type);
+        return new AggregateIdAccessor(
+                TextMember.of(member, subject, TextMember::isIdType, "Use a String, a UUID, an integer or an enum."));
     }
 
     private static String names(List<Member> members) {
@@ -98,14 +62,14 @@ final class AggregateIdAccessor {
 
     /** The text form of an id that is given without an event, as a value object or as its content. */
     String textOf(Object id, Class<?> eventClass) {
-        String text = id == null ? null : member.readValue(id, AggregateIdAccessor::isIdType, "the aggregate id");
+        String text = id == null ? null : member.readValue(id, TextMember::isIdType, "the aggregate id");
         if (text == null) {
             throw new OutboxMessageException("The aggregate id for " + eventClass.getName() + " is "
                     + (id == null ? "null" : "a " + id.getClass().getName() + ", which yields no id")
                     + ". Pass the value that the event's @AggregateId has.");
         }
         Class<?> type = member.textType();
-        if (!ID_TYPES.contains(type)) {
+        if (!TextMember.ID_TYPES.contains(type)) {
             return text;
         }
         // Text that differs from the stored form would match nothing, which looks like a cancellation that is too late.

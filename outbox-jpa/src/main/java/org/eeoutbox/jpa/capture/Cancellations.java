@@ -15,11 +15,14 @@ import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.tenant.QualifiedId;
+import org.eeoutbox.jpa.capture.tenant.RouteCheck;
+import org.eeoutbox.jpa.capture.tenant.TransactionTenant;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
-import org.eeoutbox.jpa.wiring.CurrentStore;
-import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore.Scope;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,7 +45,7 @@ public class Cancellations implements OutboxSchedule {
     private CurrentStore stores;
 
     @Inject
-    private RouteGuard guard;
+    private RouteCheck guard;
 
     private TransactionSynchronizationRegistry registry;
     private EntityManager em;
@@ -107,7 +110,7 @@ public class Cancellations implements OutboxSchedule {
             tenant.check(em, scope.tenant().get(), () -> "The event " + type + " was cancelled");
             return tenant.ownStatements(() -> {
                 // In another tenant's database there would be nothing to cancel, and the event would stay.
-                guard.check(em, sql, scope, List.of(aggregate.channel()));
+                guard.check(sql, scope, List.of(aggregate.channel()));
                 return rows.delete(aggregate, type);
             });
         } catch (OutboxCaptureException e) {

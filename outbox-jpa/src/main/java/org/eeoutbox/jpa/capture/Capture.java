@@ -26,12 +26,16 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.jpa.capture.metadata.HeaderProviders;
+import org.eeoutbox.jpa.capture.tenant.RouteCheck;
+import org.eeoutbox.jpa.capture.tenant.TransactionTenant;
 import org.eeoutbox.jpa.guard.Component;
 import org.eeoutbox.jpa.payload.SizeLimit;
-import org.eeoutbox.jpa.wiring.CurrentStore;
-import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.wiring.HostModule;
-import org.eeoutbox.jpa.wiring.JdbcStore;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore.Scope;
+import org.eeoutbox.jpa.wiring.stores.JdbcStore;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.MessagingKeys;
@@ -65,7 +69,7 @@ public class Capture implements Outbox {
     private CurrentStore stores;
 
     @Inject
-    private RouteGuard guard;
+    private RouteCheck guard;
 
     @Inject
     private EntityCapture entities;
@@ -130,9 +134,9 @@ public class Capture implements Outbox {
         }
     }
 
-    /** Writes the events that the thread's transaction has fired so far, which otherwise wait for its commit. */
+    /** Writes the events that the thread's transaction has fired so far, instead of at its commit. Flush the EntityManager first. */
     public static void flush(TransactionSynchronizationRegistry registry) {
-        if (registry.getResource(KEY) instanceof TransactionCapture capture) {
+        if (registry.getResource(KEY) instanceof TransactionCapture capture && capture.hasUnwritten()) {
             capture.writeUntilNothingNewIsFired();
         }
     }
@@ -253,7 +257,7 @@ public class Capture implements Outbox {
         }
         Set<String> channels = new HashSet<>();
         events.forEach(event -> channels.add(event.shard().channel()));
-        guard.check(em, sql, scope, channels);
+        guard.check(sql, scope, channels);
         JdbcStore store = scope.store();
         return store.name().equals(Tenants.DEFAULT_STORE)
                 ? new EventWriter(sql, store.schema(), entities)

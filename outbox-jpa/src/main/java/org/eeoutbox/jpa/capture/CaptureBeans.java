@@ -23,11 +23,12 @@ import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.jpa.capture.tenant.RouteCheck;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
-import org.eeoutbox.jpa.wiring.JdbcStores;
-import org.eeoutbox.jpa.wiring.ParkingFactory;
-import org.eeoutbox.jpa.wiring.StoreSettings;
+import org.eeoutbox.jpa.wiring.stores.JdbcStores;
+import org.eeoutbox.jpa.wiring.stores.ParkingFactory;
+import org.eeoutbox.jpa.wiring.stores.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadProtector;
@@ -81,9 +82,9 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static RouteGuard routeGuard(JdbcStores stores) {
+    static RouteCheck routeGuard(JdbcStores stores) {
         RelayMode mode = RelayMode.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)));
-        return new RouteGuard(mode == RelayMode.POLLING, stores::hasEverListed);
+        return new RouteCheck(mode == RelayMode.POLLING, stores::hasEverListed);
     }
 
     /**

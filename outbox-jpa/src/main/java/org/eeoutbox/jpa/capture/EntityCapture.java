@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.provider.EntityMapping;
+import org.eeoutbox.jpa.provider.JpaProvider;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -43,7 +44,8 @@ final class EntityCapture {
     EntityMapping prepare(EntityManager em) {
         // May wait for the database, which must not happen under the map's lock.
         schema.dialect();
-        return mappings.computeIfAbsent(em.getMetamodel(), unit -> EntityMapping.of(em, schema));
+        return mappings.computeIfAbsent(
+                em.getMetamodel(), unit -> JpaProvider.of(em).adaptMapping(schema));
     }
 
     boolean accepts(EntityManager em, CallerSql transaction, List<PendingEvent> events) {

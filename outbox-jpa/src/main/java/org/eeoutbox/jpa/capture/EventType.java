@@ -10,6 +10,8 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.jpa.capture.metadata.DueTimes;
+import org.eeoutbox.jpa.capture.metadata.EventHeaders;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadSerializer;

@@ -21,6 +21,7 @@ import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;

@@ -24,6 +24,7 @@ import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.ClaimedRow;
 import org.eeoutbox.jpa.store.ParkedQueue;
 import org.eeoutbox.jpa.store.ParkedQueues;

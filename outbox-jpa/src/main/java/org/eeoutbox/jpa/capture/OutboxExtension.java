@@ -28,6 +28,7 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.eeoutbox.jpa.wiring.MissingRelay;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.KnownKeys;

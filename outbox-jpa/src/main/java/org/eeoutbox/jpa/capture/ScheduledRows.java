@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;

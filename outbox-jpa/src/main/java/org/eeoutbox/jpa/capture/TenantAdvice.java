@@ -4,11 +4,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
-import jakarta.persistence.EntityManager;
 import java.util.List;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.provider.JpaProvider;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.Tenants;
@@ -58,20 +58,10 @@ public class TenantAdvice {
     /** The running unit also knows a resolver from elsewhere than persistence.xml, but one without a default opens no session. */
     private static boolean hasResolver(PersistenceUnit unit, HostModule host) {
         try {
-            return hasResolver(host.entityManager());
+            return JpaProvider.of(host.entityManager()).hasTenantResolver();
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot ask the persistence unit for its tenant resolver.", e);
             return unit.namesTenantResolver();
         }
-    }
-
-    private static boolean hasResolver(EntityManager em) throws ReflectiveOperationException {
-        Object session = em.getDelegate();
-        return session.getClass().getName().startsWith("org.hibernate.")
-                && get(get(session, "getFactory"), "getCurrentTenantIdentifierResolver") != null;
-    }
-
-    private static Object get(Object target, String method) throws ReflectiveOperationException {
-        return target.getClass().getMethod(method).invoke(target);
     }
 }

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
 
@@ -110,14 +111,18 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         }
     }
 
+    boolean hasUnwritten() {
+        return written < events.size();
+    }
+
     void writeUntilNothingNewIsFired() {
         int rounds = 0;
         do {
             rounds = flushUntilNothingNewIsFired(rounds);
-            if (written < events.size()) {
+            if (hasUnwritten()) {
                 write(pending -> writer.apply(TransactionSql.early(em), pending).persist(em, pending));
             }
-        } while (written < events.size());
+        } while (hasUnwritten());
     }
 
     /** No Error may come out: on Payara it would leave the transaction open. */

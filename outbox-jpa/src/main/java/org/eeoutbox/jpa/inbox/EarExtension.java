@@ -69,7 +69,7 @@ public class EarExtension implements Extension {
     private static boolean hasOutboxBinding(AnnotatedType<?> type) {
         if (type.isAnnotationPresent(Interceptor.class)) {
             // Those for @Transactional also serve beans that have no binding of the outbox.
-            return type.getJavaClass().getPackageName().equals(EarExtension.class.getPackageName())
+            return type.getJavaClass().getName().startsWith(EarExtension.class.getPackageName() + '.')
                     && !type.isAnnotationPresent(Transactional.class);
         }
         return Stream.concat(Stream.of(type), type.getMethods().stream())

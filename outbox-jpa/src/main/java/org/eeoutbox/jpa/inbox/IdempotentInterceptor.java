@@ -19,6 +19,8 @@ import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
+import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
 import org.eeoutbox.spi.InboxCounts.Kind;
 
 /**
@@ -135,11 +137,10 @@ public class IdempotentInterceptor {
 
     private ReceivedEvent identify(CurrentDelivery delivery, String consumer) {
         try {
-            return Headers.read(delivery.metadata()).orElseThrow(() -> IdempotentMethod.withoutId(delivery.method()));
+            return Attributes.read(delivery.metadata())
+                    .orElseThrow(() -> IdempotentMethod.withoutId(delivery.method()));
         } catch (RuntimeException e) {
-            if (delivery.outcome().shared().isEmpty()) {
-                deliveries.add(consumer, Kind.FAILED);
-            }
+            tenantsInbox.countFailure(consumer);
             throw e;
         }
     }
@@ -166,7 +167,7 @@ public class IdempotentInterceptor {
             Optional<Origin> origin = origin(call, method);
             ReceivedEvent event = prepare(call, method, outcome::fail);
             // Of a bean's own transaction, which ends after this, nobody would know in time whether it commits.
-            ownTransaction.apart(
+            ownTransaction.suspended(
                     () -> process(origin, event, method, () -> outcome.requireCommittable(call.proceed())));
         } catch (Throwable e) {
             // An error too: a message that hears nothing stays with the connector for ever.

@@ -1,6 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
-import static org.eeoutbox.jpa.inbox.Reflection.is;
+import static org.eeoutbox.internal.reflect.Reflection.is;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -23,6 +23,8 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.Carriers;
 
 /** A method with {@link Idempotent}, checked: where its event's id comes from, and what it may return. Immutable. */
 final class IdempotentMethod {
@@ -42,7 +44,7 @@ final class IdempotentMethod {
         this.consumer = consumer;
         this.carrier = carrier;
         this.withHeaders = IntStream.range(0, method.getParameterCount())
-                .filter(i -> Headers.areIn(method.getParameterTypes()[i]))
+                .filter(i -> Attributes.areIn(method.getParameterTypes()[i]))
                 .toArray();
     }
 
@@ -109,7 +111,7 @@ final class IdempotentMethod {
         }
         for (int i = 0; i < parameters.length; i++) {
             Class<?> type = parameters[i].getType();
-            if (is(type, MESSAGE) || Headers.areIn(type)) {
+            if (is(type, MESSAGE) || Attributes.areIn(type)) {
                 return i;
             }
         }

@@ -21,9 +21,13 @@ import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
+import org.eeoutbox.jpa.inbox.batch.BatchTransactions;
+import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.jpa.payload.RenameSearch;
-import org.eeoutbox.jpa.wiring.CurrentStore;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
@@ -75,13 +79,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public void skip(EventMetadata event, String consumer) {
-        Headers.read(event).ifPresent(received -> inbox.skip(received, event, consumer));
+        Attributes.read(event).ifPresent(received -> inbox.skip(received, event, consumer));
     }
 
     @Override
     public boolean checksOrder(EventMetadata event, String consumer) {
         return !inbox.ignoresOrder(consumer)
-                && Headers.read(event).flatMap(ReceivedEvent::position).isPresent();
+                && Attributes.read(event).flatMap(ReceivedEvent::position).isPresent();
     }
 
     @Override
@@ -113,7 +117,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     /** Empty if the inbox can never process the event. */
     private static Optional<ReceivedEvent> identify(EventMetadata event) {
         try {
-            return Headers.read(event);
+            return Attributes.read(event);
         } catch (OutboxMessageException invalidId) {
             return Optional.empty();
         }

@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.jpa.capture.TransactionSql;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.InboxDialect;
 import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 
 /**

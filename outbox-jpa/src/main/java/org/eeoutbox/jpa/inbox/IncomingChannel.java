@@ -1,6 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
-import static org.eeoutbox.jpa.inbox.Reflection.is;
+import static org.eeoutbox.internal.reflect.Reflection.is;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -13,6 +13,10 @@ import org.eeoutbox.EventId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.CloudEventReader;
+import org.eeoutbox.jpa.inbox.transport.GenericReader;
+import org.eeoutbox.jpa.inbox.transport.HeaderReader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,7 +30,7 @@ record IncomingChannel(String name, Config config) {
      * @param customized whether the application has beans that can change a message's payload or metadata
      */
     List<String> check(IdempotentMethod consumer, boolean customized) {
-        Optional<HeaderReader.Connector> connector = Headers.TRANSPORTS.stream()
+        Optional<HeaderReader.Connector> connector = Attributes.TRANSPORTS.stream()
                 .flatMap(reader -> reader.connectors().stream())
                 .filter(each -> has("connector", each.name()::equalsIgnoreCase))
                 .findFirst();
@@ -79,7 +83,9 @@ record IncomingChannel(String name, Config config) {
 
     /** A custom deserializer can copy the headers into a payload class. */
     private static boolean mayHoldId(Class<?> payload) {
-        return Headers.areIn(payload) && Headers.transport(payload).isEmpty() && !GenericReader.isMapLike(payload);
+        return Attributes.areIn(payload)
+                && Attributes.transport(payload).isEmpty()
+                && !GenericReader.isMapLike(payload);
     }
 
     private boolean has(String attribute, Predicate<String> expected) {

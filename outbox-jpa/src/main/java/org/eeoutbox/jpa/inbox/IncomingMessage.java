@@ -20,6 +20,12 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.reflect.Reflection;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.Carriers;
+import org.eeoutbox.jpa.inbox.transport.KafkaReader;
+import org.eeoutbox.jpa.inbox.transport.StructuredEvent;
+import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
 import org.eeoutbox.spi.EventClasses;
 
 /**
@@ -67,7 +73,7 @@ record IncomingMessage(Message<?> message) {
         }
         List<Object> parts = new ArrayList<>();
         metadata().forEach(parts::add);
-        boolean hasMetadata = parts.stream().anyMatch(part -> Headers.isAuthoritative(part.getClass()));
+        boolean hasMetadata = parts.stream().anyMatch(part -> Attributes.isAuthoritative(part.getClass()));
         parts.add(message.getPayload());
         if (!hasMetadata) {
             ofOwnConnector().or(() -> wrapped(application)).ifPresent(parts::add);
@@ -87,8 +93,8 @@ record IncomingMessage(Message<?> message) {
 
     /** The specification's own message has none. */
     private Iterable<?> metadata() {
-        return Reflection.method(Message.class, "getMetadata").isPresent()
-                        && Reflection.call(message, "getMetadata") instanceof Iterable<?> metadata
+        return Reflection.publicMethod(Message.class, "getMetadata").isPresent()
+                        && Reflection.tryCall(message, "getMetadata") instanceof Iterable<?> metadata
                 ? metadata
                 : List.of();
     }
@@ -121,7 +127,7 @@ record IncomingMessage(Message<?> message) {
 
     /** The same message with the payload of binary mode. An ack does nothing, and a nack goes to the caller. */
     Object withoutAcknowledgment(Carriers carriers, Type declared, Consumer<Throwable> nack) {
-        Object payload = carriers.toBinary(message.getPayload(), Reflection.payloadType(declared));
+        Object payload = carriers.toBinary(message.getPayload(), Carriers.payloadType(declared));
         Class<?>[] interfaces = EventClasses.hierarchy(message.getClass()).stream()
                 .filter(type -> type.isInterface() && Modifier.isPublic(type.getModifiers()))
                 .toArray(Class<?>[]::new);

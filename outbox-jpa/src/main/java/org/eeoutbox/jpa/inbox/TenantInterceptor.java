@@ -13,6 +13,8 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
+import org.eeoutbox.jpa.inbox.tenant.TenantHook;
+import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,12 +20,19 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.jpa.capture.ProviderConnection;
-import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.inbox.batch.Batch;
+import org.eeoutbox.jpa.inbox.tenant.Recipient;
+import org.eeoutbox.jpa.inbox.tenant.TenantHook;
+import org.eeoutbox.jpa.inbox.transaction.AbortedTransactionException;
+import org.eeoutbox.jpa.inbox.transaction.AfterCommit;
+import org.eeoutbox.jpa.inbox.transaction.CallsWithoutInbox;
+import org.eeoutbox.jpa.inbox.transaction.CommitProof;
+import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
+import org.eeoutbox.jpa.provider.TransactionSql;
+import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.wiring.CurrentStore;
 import org.eeoutbox.jpa.wiring.HostModule;
-import org.eeoutbox.jpa.wiring.PayaraEnlistment;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 
@@ -101,8 +107,8 @@ public class TransactionalInbox implements Inbox {
             int status = registry.getTransactionStatus();
             if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_ACTIVE) {
                 Recipient current = Recipient.current(stores, consumer);
-                Delivery<E> delivery =
-                        new Delivery<>(event, metadata.map(current::of).orElse(current), consumer, request, work);
+                Delivery<E> delivery = new Delivery<>(
+                        event, metadata.map(current::of).orElse(current), consumer, request, Batch.current(), work);
                 return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
             throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
@@ -111,7 +117,7 @@ public class TransactionalInbox implements Inbox {
         } catch (OutboxOrderException e) {
             throw e;
         } catch (Throwable e) {
-            count(() -> deliveries.add(consumer, Kind.FAILED));
+            countFailure(consumer);
             throw e;
         }
     }
@@ -124,10 +130,11 @@ public class TransactionalInbox implements Inbox {
         Recipient recipient = Recipient.current(stores, consumer).of(metadata);
         Position position = recipient.position(event).orElseThrow();
         ownTransaction.call(() -> {
-            InboxTable table = table(recipient, consumer);
+            Optional<Batch> batch = Batch.current();
+            InboxTable table = table(recipient, consumer, batch);
             if (Arrival.ofNew(position, table.advance(position, position.sequence())) == Arrival.GAP) {
-                report(event, consumer, Arrival.GAP);
-                enforceOrder(event, consumer, Arrival.GAP);
+                report(event, consumer, Arrival.GAP, batch);
+                enforceOrder(event, consumer, Arrival.GAP, batch);
             }
             return null;
         });
@@ -137,8 +144,8 @@ public class TransactionalInbox implements Inbox {
     boolean hasProcessed(ReceivedEvent event, EventMetadata metadata, String consumer) {
         Recipient recipient = Recipient.current(stores, consumer).of(metadata);
         return ownTransaction.call(() -> {
-            Arrival arrival =
-                    InboxKeys.receive(table(recipient, consumer), event, Optional.empty(), recipient.tenant());
+            Arrival arrival = InboxKeys.receive(
+                    table(recipient, consumer, Batch.current()), event, Optional.empty(), recipient.tenant());
             registry.setRollbackOnly();
             return arrival.isDuplicate();
         });
@@ -147,8 +154,8 @@ public class TransactionalInbox implements Inbox {
     /** Whether the persistence unit gives the current tenant a working connection. */
     boolean canConnect() {
         try {
-            return ownTransaction.call(() -> ProviderConnection.use(
-                            em, TransactionSql.early(em), connection -> connection.isValid(VALIDATION_SECONDS))
+            return ownTransaction.call(() -> TransactionSql.early(em)
+                    .withConnection(connection -> connection.isValid(VALIDATION_SECONDS))
                     .orElse(true));
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             return false;
@@ -176,33 +183,42 @@ public class TransactionalInbox implements Inbox {
                 .position(event)
                 .filter(position -> settings.order(consumer) != OrderPolicy.IGNORE)
                 .ifPresent(position -> ownTransaction.call(() -> {
-                    what.accept(table(recipient, consumer), position);
+                    what.accept(table(recipient, consumer, Batch.current()), position);
                     return null;
                 }));
     }
 
-    private void report(ReceivedEvent event, String consumer, Arrival arrival) {
+    private void report(ReceivedEvent event, String consumer, Arrival arrival, Optional<Batch> batch) {
         if (settings.order(consumer).expects(arrival)) {
-            count(() -> deliveries.add(consumer, Kind.GAP));
+            count(batch, () -> deliveries.add(consumer, Kind.GAP));
         } else {
-            count(() -> deliveries.arrived(event, consumer, arrival));
+            count(batch, () -> deliveries.arrived(event, consumer, arrival));
         }
     }
 
     /** The events of a batch that rolls back are counted when they are delivered singly. */
-    private static void count(Runnable counting) {
-        Batch.current().ifPresentOrElse(batch -> batch.afterCommit(counting), counting);
+    private static void count(Optional<Batch> batch, Runnable counting) {
+        batch.ifPresentOrElse(current -> current.afterCommit(counting), counting);
     }
 
-    private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival) {
+    void countFailure(String consumer) {
+        count(Batch.current(), () -> deliveries.add(consumer, Kind.FAILED));
+    }
+
+    private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival, Optional<Batch> batch) {
         if (settings.order(consumer).rejects(arrival)) {
-            count(() -> deliveries.add(consumer, Kind.REJECTED));
+            count(batch, () -> deliveries.add(consumer, Kind.REJECTED));
             throw new OutboxOrderException(deliveries.rejection(event, consumer, arrival));
         }
     }
 
     private record Delivery<E extends Exception>(
-            ReceivedEvent event, Recipient recipient, String consumer, Optional<UUID> request, Work<E> work) {}
+            ReceivedEvent event,
+            Recipient recipient,
+            String consumer,
+            Optional<UUID> request,
+            Optional<Batch> batch,
+            Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
     private <E extends Exception> Outcome inOwnTransaction(Delivery<E> delivery) throws E {
@@ -238,8 +254,8 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private InboxTable table(Recipient recipient, String consumer) {
-        int timeout = Batch.current().map(Batch::lockTimeoutSeconds).orElse(0);
+    private InboxTable table(Recipient recipient, String consumer, Optional<Batch> batch) {
+        int timeout = batch.map(Batch::lockTimeoutSeconds).orElse(0);
         return new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer);
     }
 
@@ -247,7 +263,7 @@ public class TransactionalInbox implements Inbox {
     private <E extends Exception> Outcome inTransaction(Delivery<E> delivery) throws E {
         Runnable leave = PayaraEnlistment.enter();
         try {
-            registry.putResource(TransactionalInbox.class, true);
+            CallsWithoutInbox.leaveToInbox(registry);
             return hook.inInbox(() -> receiveAndCall(delivery));
         } catch (Throwable e) {
             rollBack(e);
@@ -261,12 +277,12 @@ public class TransactionalInbox implements Inbox {
         Receipt receipt = receive(delivery);
         hook.checkSession(delivery.consumer());
         Arrival arrival = receipt.arrival();
-        report(delivery.event(), delivery.consumer(), arrival);
+        report(delivery.event(), delivery.consumer(), arrival, delivery.batch());
         if (arrival.isDuplicate()) {
             return Outcome.DUPLICATE;
         }
-        enforceOrder(delivery.event(), delivery.consumer(), arrival);
-        Batch batch = Batch.current().orElse(null);
+        enforceOrder(delivery.event(), delivery.consumer(), arrival, delivery.batch());
+        Batch batch = delivery.batch().orElse(null);
         if (batch != null) {
             batch.received(delivery.recipient().schema(), delivery.consumer(), receipt.key());
         }
@@ -282,13 +298,8 @@ public class TransactionalInbox implements Inbox {
             proof(delivery.recipient(), delivery.consumer(), receipt.key()).require();
         }
         registry.registerInterposedSynchronization(
-                new Commit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
+                new AfterCommit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
         return Outcome.PROCESSED;
-    }
-
-    /** Whether the thread's transaction has been through the inbox, which then proves its commit. */
-    static boolean takesPart(TransactionSynchronizationRegistry registry) {
-        return registry.getResource(TransactionalInbox.class) != null;
     }
 
     /** The key is a better trace than a savepoint: it costs no statement before the call, and outlives an implicit commit. */
@@ -309,7 +320,7 @@ public class TransactionalInbox implements Inbox {
         ReceivedEvent event = delivery.event();
         Recipient recipient = delivery.recipient();
         try {
-            InboxTable table = table(recipient, delivery.consumer());
+            InboxTable table = table(recipient, delivery.consumer(), delivery.batch());
             Optional<Position> position =
                     recipient.position(event).filter(any -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE);
             Arrival arrival = delivery.request()
@@ -330,19 +341,6 @@ public class TransactionalInbox implements Inbox {
         } catch (IllegalStateException e) {
             // it has ended already, by a time-out for one
             reason.addSuppressed(e);
-        }
-    }
-
-    record Commit(Runnable after) implements Synchronization {
-
-        @Override
-        public void beforeCompletion() {}
-
-        @Override
-        public void afterCompletion(int status) {
-            if (status == Status.STATUS_COMMITTED) {
-                after.run();
-            }
         }
     }
 }

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.provider;
 
-import jakarta.persistence.EntityManager;
 import java.util.Optional;
 
 /**
@@ -20,23 +19,6 @@ public interface BatchContext {
 
     /** Call it after each flush, which stands for the commit of a single call. */
     default void flushed() {}
-
-    /** Prepares the context of the current transaction, before the first call. */
-    static BatchContext begin(EntityManager em) {
-        Object session = em.getDelegate();
-        String provider = session.getClass().getName();
-        try {
-            if (provider.startsWith("org.eclipse.persistence.")) {
-                return EclipseLinkBatch.begin(session);
-            }
-            if (provider.startsWith("org.hibernate.")) {
-                return HibernateBatch.begin(em);
-            }
-            return () -> Optional.of("the JPA provider of " + provider + " is neither Hibernate nor EclipseLink");
-        } catch (ReflectiveOperationException | LinkageError e) {
-            return () -> unsupported(e);
-        }
-    }
 
     /** The reason for a provider that lacks a member on which batches rely. */
     static Optional<String> unsupported(Throwable cause) {

@@ -1,10 +1,12 @@
 package org.eeoutbox.jpa.provider;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
+import static org.eeoutbox.internal.reflect.Reflection.call;
+import static org.eeoutbox.internal.reflect.Reflection.get;
+
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param work the transaction's {@code RepeatableWriteUnitOfWork}
  * @param cache the {@code IdentityMapAccessor} of the shared cache
  */
-record EclipseLinkBatch(Object work, Object cache, Method findInCache, Method lockedEntities) implements BatchContext {
+record EclipseLinkBatch(Object work, Object cache) implements BatchContext {
 
     /**
      * EclipseLink asks this set whether a class must be read from the database, and iterates over it to invalidate classes at the
@@ -37,26 +39,17 @@ record EclipseLinkBatch(Object work, Object cache, Method findInCache, Method lo
             return () ->
                     Optional.of("EclipseLink's cache coordination would not report a batch's changes to other nodes");
         }
-        ClassLoader loader = work.getClass().getClassLoader();
-        Class<?> type =
-                Class.forName("org.eclipse.persistence.internal.sessions.RepeatableWriteUnitOfWork", false, loader);
-        type.getMethod("setFlushClearCache", String.class).invoke(work, "DropInvalidate");
-        Field changed = type.getDeclaredField("classesToBeInvalidated");
-        changed.setAccessible(true);
-        changed.set(work, new ChangedClasses());
-        Object cache = get(session, "getIdentityMapAccessor");
-        return new EclipseLinkBatch(
-                work,
-                cache,
-                cache.getClass().getMethod("getFromIdentityMap", Object.class),
-                type.getMethod("getOptimisticReadLockObjects"));
+        call(work, "setFlushClearCache", "DropInvalidate");
+        Reflection.field(work, "classesToBeInvalidated").set(work, new ChangedClasses());
+        get(work, "getOptimisticReadLockObjects"); // If flushed() could not work, the calls are delivered singly.
+        return new EclipseLinkBatch(work, get(session, "getIdentityMapAccessor"));
     }
 
     /** Until the commit, every flush treats a locked entity as changed, and runs its {@code @PreUpdate} callbacks again. */
     @Override
     public void flushed() {
         try {
-            ((Map<?, ?>) lockedEntities.invoke(work)).clear();
+            ((Map<?, ?>) get(work, "getOptimisticReadLockObjects")).clear();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot end the optimistic locks of a batch's call.", e);
         }
@@ -68,7 +61,7 @@ record EclipseLinkBatch(Object work, Object cache, Method findInCache, Method lo
     public Optional<String> difference() {
         try {
             for (Object original : ((Map<?, ?>) get(work, "getCloneToOriginals")).values()) {
-                if (findInCache.invoke(cache, original) == original) {
+                if (call(cache, "getFromIdentityMap", original) == original) {
                     return Optional.of("EclipseLink serves it a "
                             + original.getClass().getName() + " from the shared cache, as it does for a merge");
                 }
@@ -77,9 +70,5 @@ record EclipseLinkBatch(Object work, Object cache, Method findInCache, Method lo
         } catch (ReflectiveOperationException e) {
             return BatchContext.unsupported(e);
         }
-    }
-
-    private static Object get(Object target, String getter) throws ReflectiveOperationException {
-        return target.getClass().getMethod(getter).invoke(target);
     }
 }

@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.provider;
 
+import static org.eeoutbox.internal.reflect.Reflection.call;
+import static org.eeoutbox.internal.reflect.Reflection.get;
+
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -15,6 +17,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
@@ -35,7 +38,7 @@ final class EclipseLinkMapping {
 
     static EntityMapping adapt(Object entityManager, Schema schema) throws ReflectiveOperationException {
         Object session = get(entityManager, "getDatabaseSession");
-        EclipseLinkMapping entity = new EclipseLinkMapping(call(session, "getDescriptor", Class.class, EventRow.class));
+        EclipseLinkMapping entity = new EclipseLinkMapping(get(session, "getDescriptor", EventRow.class));
         Dialect dialect = schema.dialect();
         if (!dialect.hasUuidType()) {
             entity.storeIdAsBytes(dialect);
@@ -64,26 +67,21 @@ final class EclipseLinkMapping {
     private void keepOutOfSharedCache(Object session) throws ReflectiveOperationException {
         Class<?> type = descriptor.getClass();
         Class<?> isolation = type.getMethod("getCacheIsolation").getReturnType();
-        call(
-                descriptor,
-                "setCacheIsolation",
-                isolation,
-                isolation.getField("ISOLATED").get(null));
+        call(descriptor, "setCacheIsolation", isolation.getField("ISOLATED").get(null));
         // EclipseLink derives these two from the isolation when the unit starts.
         call(
                 descriptor,
                 "setUnitOfWorkCacheIsolationLevel",
-                int.class,
                 type.getField("ISOLATE_CACHE_ALWAYS").get(null));
-        call(get(session, "getProject"), "setHasIsolatedClasses", boolean.class, true);
+        call(get(session, "getProject"), "setHasIsolatedClasses", true);
     }
 
     /** Names the schema, so that the row reaches the relay even if the connection is switched to a tenant's schema. */
     private void insertBy(InsertText insert) throws ReflectiveOperationException {
         Object queries = get(descriptor, "getQueryManager");
-        call(queries, "setInsertSQLString", String.class, insert.text());
+        call(queries, "setInsertSQLString", insert.text());
         // One @Multitenant entity makes the unit reject native SQL. Only this statement is exempted.
-        call(get(queries, "getInsertQuery"), "setAllowNativeSQLQuery", Boolean.class, true);
+        call(get(queries, "getInsertQuery"), "setAllowNativeSQLQuery", true);
     }
 
     private static String plainInsert(Dialect dialect) {
@@ -103,10 +101,10 @@ final class EclipseLinkMapping {
     private void storeIdAsBytes(Dialect dialect) throws ReflectiveOperationException {
         convert("id", byte[].class, dialect::parameter, EclipseLinkMapping::readUuid);
         // Keys bypass the converter, and EclipseLink cannot convert between bytes and UUID by itself.
-        call(get(descriptor, "getObjectBuilder"), "setPrimaryKeyClassifications", List.class, List.of(Object.class));
+        call(get(descriptor, "getObjectBuilder"), "setPrimaryKeyClassifications", List.of(Object.class));
         // Only this kind of key compares arrays by content.
         Class<?> keys = descriptor.getClass().getMethod("getCacheKeyType").getReturnType();
-        call(descriptor, "setCacheKeyType", keys, keys.getField("CACHE_ID").get(null));
+        call(descriptor, "setCacheKeyType", keys.getField("CACHE_ID").get(null));
     }
 
     private void storeTimeInUtc(Dialect dialect) throws ReflectiveOperationException {
@@ -116,14 +114,14 @@ final class EclipseLinkMapping {
                 value -> value instanceof OffsetDateTime time ? dialect.entityTime(time.toInstant()) : value,
                 column -> readTime(column, dialect.hasZonedTimeType()));
         if (!dialect.hasZonedTimeType()) {
-            call(mapping, "setFieldType", int.class, Types.VARCHAR);
+            call(mapping, "setFieldType", Types.VARCHAR);
         }
     }
 
     /** Replaces the converter of an attribute, and returns the attribute's mapping. */
     private Object convert(String attribute, Class<?> bound, UnaryOperator<Object> write, UnaryOperator<Object> read)
             throws ReflectiveOperationException {
-        Object mapping = call(descriptor, "getMappingForAttributeName", String.class, attribute);
+        Object mapping = get(descriptor, "getMappingForAttributeName", attribute);
         Class<?> type = mapping.getClass().getMethod("getConverter").getReturnType();
         InvocationHandler converter = (self, method, arguments) -> switch (method.getName()) {
             case "convertObjectValueToDataValue" -> arguments[0] == null ? null : write.apply(arguments[0]);
@@ -132,12 +130,8 @@ final class EclipseLinkMapping {
             case "initialize" -> null;
             default -> method.invoke(this, arguments);
         };
-        call(
-                mapping,
-                "setConverter",
-                type,
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, converter));
-        call(mapping, "setFieldClassification", Class.class, bound);
+        call(mapping, "setConverter", Reflection.implement(type, converter));
+        call(mapping, "setFieldClassification", bound);
         return mapping;
     }
 
@@ -156,14 +150,5 @@ final class EclipseLinkMapping {
         return column instanceof Timestamp time
                 ? time.toInstant().atOffset(ZoneOffset.UTC)
                 : OffsetDateTime.parse(column.toString());
-    }
-
-    private static Object get(Object target, String method) throws ReflectiveOperationException {
-        return target.getClass().getMethod(method).invoke(target);
-    }
-
-    private static Object call(Object target, String method, Class<?> parameter, Object argument)
-            throws ReflectiveOperationException {
-        return target.getClass().getMethod(method, parameter).invoke(target, argument);
     }
 }

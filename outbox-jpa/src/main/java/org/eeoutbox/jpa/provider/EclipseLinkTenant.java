@@ -1,13 +1,14 @@
 package org.eeoutbox.jpa.provider;
 
-import static org.eeoutbox.jpa.provider.PublicMethods.call;
-import static org.eeoutbox.jpa.provider.PublicMethods.get;
+import static org.eeoutbox.internal.reflect.Reflection.call;
+import static org.eeoutbox.internal.reflect.Reflection.get;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +71,10 @@ record EclipseLinkTenant(Object unit, Object unitOfWork) implements SessionTenan
 
     @Override
     public void onAccess(Runnable action) throws ReflectiveOperationException {
-        Class<?> type = Class.forName(
-                "org.eclipse.persistence.sessions.SessionEventListener",
-                false,
-                unitOfWork.getClass().getClassLoader());
+        Class<?> type = Reflection.load("org.eclipse.persistence.sessions.SessionEventListener", unitOfWork);
         call(
                 get(unitOfWork, "getEventManager"),
                 "addListener",
-                PublicMethods.listener(type, Set.of("preExecuteQuery"), action));
+                SessionListener.of(type, Set.of("preExecuteQuery"), action));
     }
 }

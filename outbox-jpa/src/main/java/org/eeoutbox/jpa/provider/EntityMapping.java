@@ -5,7 +5,6 @@ import java.util.List;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.jdbc.CallerSql;
-import org.eeoutbox.jpa.store.Schema;
 
 /** How the provider of one persistence unit maps the outbox entity. Thread-safe. */
 public interface EntityMapping {
@@ -29,28 +28,8 @@ public interface EntityMapping {
         }
     }
 
-    /** Checks the unit's mapping and adapts it to the database. Call it once per unit. */
-    static EntityMapping of(EntityManager em, Schema schema) {
-        Object session = em.getDelegate();
-        String provider = session.getClass().getName();
-        try {
-            if (provider.startsWith("org.eclipse.persistence.")) {
-                return EclipseLinkMapping.adapt(session, schema);
-            }
-            if (provider.startsWith("org.hibernate.")) {
-                HibernateMapping mapping = new HibernateMapping(schema);
-                return mapping.mismatch(session)
-                        .map(EntityMapping::unusable)
-                        .or(() -> HibernateInsert.install(session, schema))
-                        .orElse(mapping);
-            }
-            return unusable("the provider of " + provider + " is neither Hibernate nor EclipseLink");
-        } catch (ReflectiveOperationException | LinkageError e) {
-            return unusable("this version of the provider is not supported (" + e + ")");
-        }
-    }
-
-    private static EntityMapping unusable(String reason) {
+    /** Logs why the entity cannot be used, and returns a mapping that never persists it. */
+    static EntityMapping unusable(String reason) {
         Log.named("org.eeoutbox.capture")
                 .log(
                         System.Logger.Level.INFO,

@@ -16,6 +16,14 @@ record HibernateMapping(Schema schema) implements EntityMapping {
 
     private static final List<String> COLUMNS = List.of(EventColumns.ALL.split(", ", -1));
 
+    static EntityMapping adapt(Object session, Schema schema) {
+        HibernateMapping mapping = new HibernateMapping(schema);
+        return mapping.mismatch(session)
+                .map(EntityMapping::unusable)
+                .or(() -> HibernateInsert.install(session, schema))
+                .orElse(mapping);
+    }
+
     /** Hibernate's INSERT follows the connection, which may have been switched to a tenant's schema. */
     @Override
     public boolean canPersist(CallerSql transaction) {
@@ -24,7 +32,7 @@ record HibernateMapping(Schema schema) implements EntityMapping {
     }
 
     /** Finds what a naming strategy, a default schema or a type preference of the application has changed. */
-    Optional<String> mismatch(Object session) {
+    private Optional<String> mismatch(Object session) {
         Optional<HibernateColumns> columns = ServiceLoader.load(HibernateColumns.class, EventRow.class.getClassLoader())
                 .findFirst();
         if (columns.isEmpty()) {

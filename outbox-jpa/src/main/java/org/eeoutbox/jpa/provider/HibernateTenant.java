@@ -1,13 +1,13 @@
 package org.eeoutbox.jpa.provider;
 
-import static java.util.Objects.requireNonNull;
-import static org.eeoutbox.jpa.provider.PublicMethods.call;
-import static org.eeoutbox.jpa.provider.PublicMethods.get;
+import static org.eeoutbox.internal.reflect.Reflection.call;
+import static org.eeoutbox.internal.reflect.Reflection.get;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
 import java.util.Set;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
 /** Hibernate asks its {@code CurrentTenantIdentifierResolver} once for a session, in each style of multi-tenancy. */
@@ -27,7 +27,8 @@ record HibernateTenant(Object session, Object resolver) implements SessionTenant
         // Before Hibernate 6.4, an identifier was always text.
         Object opened = call(
                 session,
-                PublicMethods.exists(session, "getTenantIdentifierValue")
+                Reflection.publicMethod(session.getClass(), "getTenantIdentifierValue")
+                                .isPresent()
                         ? "getTenantIdentifierValue"
                         : "getTenantIdentifier");
         Object current;
@@ -36,10 +37,7 @@ record HibernateTenant(Object session, Object resolver) implements SessionTenant
         } catch (InvocationTargetException noAnswer) {
             return Optional.empty();
         }
-        return opened == null
-                        || current == null
-                        || opened.equals(current)
-                        || (Boolean) requireNonNull(call(resolver, "isRoot", opened))
+        return opened == null || current == null || opened.equals(current) || (Boolean) get(resolver, "isRoot", opened)
                 ? Optional.empty()
                 : Optional.of(new Mismatch(opened, current));
     }
@@ -51,10 +49,9 @@ record HibernateTenant(Object session, Object resolver) implements SessionTenant
 
     @Override
     public void onAccess(Runnable action) throws ReflectiveOperationException {
-        Class<?> type = Class.forName(
-                "org.hibernate.SessionEventListener", false, session.getClass().getClassLoader());
+        Class<?> type = Reflection.load("org.hibernate.SessionEventListener", session);
         Object listeners = Array.newInstance(type, 1);
-        Array.set(listeners, 0, PublicMethods.listener(type, ACCESSES, action));
+        Array.set(listeners, 0, SessionListener.of(type, ACCESSES, action));
         call(session, "addEventListeners", listeners);
     }
 }

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.provider;
 
-import jakarta.persistence.EntityManager;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,16 +14,6 @@ public interface SessionTenant {
      * @param current the one that a new context would get
      */
     record Mismatch(Object opened, Object current) {}
-
-    /** Empty if the unit is not multi-tenant, or the provider has not chosen a tenant yet. */
-    static Optional<SessionTenant> of(EntityManager em) throws ReflectiveOperationException {
-        Object delegate = em.getDelegate();
-        String provider = delegate.getClass().getName();
-        if (provider.startsWith("org.hibernate.")) {
-            return HibernateTenant.of(delegate);
-        }
-        return provider.startsWith("org.eclipse.persistence.") ? EclipseLinkTenant.of(delegate) : Optional.empty();
-    }
 
     /**
      * Compares the context's tenant with the application's current answer to the provider.

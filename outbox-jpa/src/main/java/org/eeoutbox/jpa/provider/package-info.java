@@ -1,4 +1,4 @@
-/** What the entity needs from Hibernate and EclipseLink beyond standard JPA. */
+/** What capture and the inbox need from Hibernate and EclipseLink beyond standard JPA. */
 @NullMarked
 package org.eeoutbox.jpa.provider;
 

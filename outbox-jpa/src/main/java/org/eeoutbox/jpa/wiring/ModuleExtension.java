@@ -108,7 +108,7 @@ public class ModuleExtension implements Extension {
     }
 
     /** In a WAR, the outbox's own beans see all that the application's do. */
-    HostModule host(BeanManager manager, Instance<Object> own) {
+    public HostModule host(BeanManager manager, Instance<Object> own) {
         Bean<?> beans = moduleBeans;
         return new HostModule(
                 () -> reference(manager, resources.values().iterator().next(), ModuleResources.class),

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.capture;
 import java.sql.Connection;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 
 /** Capture on a plain connection, for tests in other packages. */

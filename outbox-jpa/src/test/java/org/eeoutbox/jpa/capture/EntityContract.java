@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.EventRow;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Schema.Mode;
 import org.eeoutbox.jpa.store.TableNames;

@@ -23,6 +23,8 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.jpa.capture.metadata.EventHeaders;
+import org.eeoutbox.jpa.capture.metadata.HeaderProviders;
 import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.broker.CloudEventAttributes;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.jpa.capture.RouteContract.events;
 import static org.eeoutbox.jpa.capture.RouteContract.registerRelay;
-import static org.eeoutbox.jpa.wiring.TestStores.CHANNELS;
+import static org.eeoutbox.jpa.wiring.stores.TestStores.CHANNELS;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,9 +13,11 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.MariaDbServer;
+import org.eeoutbox.jpa.capture.tenant.RouteCheck;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
-import org.eeoutbox.jpa.wiring.TestStores;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore.Scope;
+import org.eeoutbox.jpa.wiring.stores.TestStores;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,8 +102,8 @@ class MariaDbRouteIT {
 
     private static void fire(TestStores application, String tenant, Connection connection) {
         Scope scope = application.scopeOf(tenant);
-        new RouteGuard(true, application.stores::hasEverListed)
-                .check(null, new TransactionSql.ByConnection(connection), scope, CHANNELS);
+        new RouteCheck(true, application.stores::hasEverListed)
+                .check(new TransactionSql.ByConnection(connection), scope, CHANNELS);
         WriterContract.write(connection, scope.store().schema(), WriterContract.message(tenant));
     }
 }

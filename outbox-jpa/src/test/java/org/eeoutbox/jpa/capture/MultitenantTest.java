@@ -17,6 +17,7 @@ import org.eclipse.persistence.annotations.Multitenant;
 import org.eclipse.persistence.annotations.MultitenantType;
 import org.eclipse.persistence.jpa.PersistenceProvider;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.h2.jdbcx.JdbcDataSource;

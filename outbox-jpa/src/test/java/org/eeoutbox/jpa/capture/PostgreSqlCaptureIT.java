@@ -17,6 +17,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.PostgreSqlRoles;
 import org.eeoutbox.jpa.dialect.InboxDialect;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;

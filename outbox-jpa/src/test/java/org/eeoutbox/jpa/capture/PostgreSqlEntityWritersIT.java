@@ -25,6 +25,7 @@ import javax.sql.DataSource;
 import org.assertj.core.util.Throwables;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -126,7 +127,7 @@ class PostgreSqlEntityWritersIT {
 
     private static void catchAnError(EntityManager em) {
         try {
-            ProviderConnection.use(em, TransactionSql.early(em), connection -> {
+            TransactionSql.early(em).withConnection(connection -> {
                 assertThatThrownBy(() -> Sql.verbatim(connection).execute("SELECT 1 / 0"))
                         .hasMessageContaining("division by zero");
                 return true;

@@ -19,6 +19,7 @@ import javax.sql.DataSource;
 import javax.sql.PooledConnection;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.hibernate.boot.Metadata;

@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.jpa.DatabaseServer.strings;
-import static org.eeoutbox.jpa.wiring.TestStores.CHANNELS;
+import static org.eeoutbox.jpa.wiring.stores.TestStores.CHANNELS;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -19,11 +19,13 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.DatabaseServer;
+import org.eeoutbox.jpa.capture.tenant.RouteCheck;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.jpa.wiring.CurrentStore.Scope;
-import org.eeoutbox.jpa.wiring.TestStores;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore.Scope;
+import org.eeoutbox.jpa.wiring.stores.TestStores;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +41,7 @@ abstract class RouteContract {
     private final List<EntityManagerFactory> units = new ArrayList<>();
     private final List<String> statements = new ArrayList<>();
     private TestStores application;
-    private RouteGuard guard;
+    private RouteCheck guard;
 
     /** The database of the persistence unit, with the tables and without events. */
     abstract DataSource home();
@@ -69,7 +71,7 @@ abstract class RouteContract {
         application = stores;
         stores.stores.refresh();
         stores.stores.defaultStore().check();
-        guard = new RouteGuard(hasRelay, stores.stores::hasEverListed);
+        guard = new RouteCheck(hasRelay, stores.stores::hasEverListed);
     }
 
     @ParameterizedTest
@@ -213,7 +215,7 @@ abstract class RouteContract {
             try {
                 TransactionSql sql = TransactionSql.early(em);
                 statements.clear();
-                guard.check(em, sql, scope, CHANNELS);
+                guard.check(sql, scope, CHANNELS);
                 List<String> ofGuard = List.copyOf(statements);
                 new EventWriter(sql, scope.store().schema())
                         .write(List.of(PendingEvent.of(

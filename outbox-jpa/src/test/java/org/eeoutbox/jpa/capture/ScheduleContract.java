@@ -22,9 +22,11 @@ import javax.sql.DataSource;
 import org.eeoutbox.AvailableAt;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.SchemaVersions;
+import org.eeoutbox.jpa.capture.metadata.DueTimes;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.operations.ReleasedStore;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -139,6 +141,11 @@ abstract class ScheduleContract {
             @Override
             public int update(String sql, Object... parameters) {
                 return target.update(shifted(sql), parameters);
+            }
+
+            @Override
+            public <T> Optional<T> withConnection(Work<T> work) throws SQLException {
+                return target.withConnection(work);
             }
 
             private String shifted(String sql) {

@@ -18,6 +18,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;

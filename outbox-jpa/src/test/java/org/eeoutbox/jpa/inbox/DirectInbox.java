@@ -2,7 +2,7 @@ package org.eeoutbox.jpa.inbox;
 
 import java.sql.Connection;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 
 /** The inbox on a plain connection, for tests in other packages. */

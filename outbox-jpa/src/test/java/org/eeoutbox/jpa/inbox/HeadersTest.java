@@ -27,6 +27,8 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.junit.jupiter.api.Test;
 
 /** The same event in what each connector hands over. */
@@ -47,25 +49,25 @@ class HeadersTest {
 
     @Test
     void ofAKafkaRecord() {
-        assertThat(Headers.areIn(ConsumerRecord.class)).isTrue();
-        assertThat(Headers.read(kafkaRecord())).contains(EVENT);
+        assertThat(Attributes.areIn(ConsumerRecord.class)).isTrue();
+        assertThat(Attributes.read(kafkaRecord())).contains(EVENT);
     }
 
     @Test
     void ofSmallRyesMetadataOfAKafkaRecord() {
-        assertThat(Headers.areIn(IncomingKafkaRecordMetadata.class)).isTrue();
-        assertThat(Headers.read(new IncomingKafkaRecordMetadata<>(kafkaRecord(), "orders")))
+        assertThat(Attributes.areIn(IncomingKafkaRecordMetadata.class)).isTrue();
+        assertThat(Attributes.read(new IncomingKafkaRecordMetadata<>(kafkaRecord(), "orders")))
                 .contains(EVENT);
     }
 
     @Test
     void ofAnAmqpMessage() {
-        assertThat(Headers.areIn(IncomingAmqpMetadata.class)).isTrue();
+        assertThat(Attributes.areIn(IncomingAmqpMetadata.class)).isTrue();
         for (String prefix : List.of("cloudEvents:", "cloudEvents_")) {
             JsonObject properties = new JsonObject();
             prefixed(prefix).forEach(properties::put);
             AmqpMessage message = proxy(AmqpMessage.class, Map.of("applicationProperties", properties));
-            assertThat(Headers.read(new IncomingAmqpMetadata(message))).contains(EVENT);
+            assertThat(Attributes.read(new IncomingAmqpMetadata(message))).contains(EVENT);
         }
     }
 
@@ -96,7 +98,7 @@ class HeadersTest {
                     new JsonObject().put("ce-id", "req-1").put("ce_id", "req-2").put("cloudEvents_id", "req-3");
             prefixed(prefix).forEach(properties::put);
             AmqpMessage message = proxy(AmqpMessage.class, Map.of("applicationProperties", properties));
-            assertThat(Headers.read(new IncomingAmqpMetadata(message))).contains(EVENT);
+            assertThat(Attributes.read(new IncomingAmqpMetadata(message))).contains(EVENT);
         }
     }
 
@@ -106,50 +108,50 @@ class HeadersTest {
         for (String name : List.of("ce-id", "cloudEvents:id", "cloudEvents_id")) {
             kafkaRecord.headers().add(name, "req-1".getBytes(StandardCharsets.UTF_8));
         }
-        assertThat(Headers.read(kafkaRecord)).contains(EVENT);
+        assertThat(Attributes.read(kafkaRecord)).contains(EVENT);
         for (String prefix : List.of("ce_", "cloudEvents:")) {
             Map<String, String> headers = prefixed(prefix);
             headers.putAll(Map.of("ce-id", "req-1", "cloudEvents_id", "req-2"));
-            assertThat(Headers.read(headers)).contains(EVENT);
+            assertThat(Attributes.read(headers)).contains(EVENT);
             Object lenientJms = Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {jakarta.jms.Message.class},
                     (proxy, method, arguments) -> headers.get(arguments[0]));
-            assertThat(Headers.read(lenientJms)).contains(EVENT);
+            assertThat(Attributes.read(lenientJms)).contains(EVENT);
         }
     }
 
     @Test
     void ofAnApplicationsOwnWrapper() {
-        assertThat(Headers.read(new Wrapper(prefixed("ce-")))).contains(EVENT);
-        assertThat(Headers.read(new Wrapper(null))).isEmpty();
+        assertThat(Attributes.read(new Wrapper(prefixed("ce-")))).contains(EVENT);
+        assertThat(Attributes.read(new Wrapper(null))).isEmpty();
     }
 
     public record Wrapper(Map<String, String> headers) {}
 
     @Test
     void ofAJmsMessage() {
-        assertThat(Headers.areIn(jakarta.jms.Message.class)).isTrue();
-        assertThat(Headers.areIn(IncomingJmsMessageMetadata.class)).isTrue();
+        assertThat(Attributes.areIn(jakarta.jms.Message.class)).isTrue();
+        assertThat(Attributes.areIn(IncomingJmsMessageMetadata.class)).isTrue();
         for (String prefix : List.of("ce_", "cloudEvents_")) {
-            assertThat(Headers.read(jmsMessage(prefixed(prefix)))).contains(EVENT);
-            assertThat(Headers.read(new IncomingJmsMessageMetadata(jmsMessage(prefixed(prefix)))))
+            assertThat(Attributes.read(jmsMessage(prefixed(prefix)))).contains(EVENT);
+            assertThat(Attributes.read(new IncomingJmsMessageMetadata(jmsMessage(prefixed(prefix)))))
                     .contains(EVENT);
         }
     }
 
     @Test
     void ofSmallRyesCloudEvent() {
-        assertThat(Headers.areIn(CloudEventMetadata.class)).isTrue();
+        assertThat(Attributes.areIn(CloudEventMetadata.class)).isTrue();
         Map<String, Object> extensions = new TreeMap<>(ATTRIBUTES);
-        assertThat(Headers.read(new DefaultIncomingCloudEventMetadata<>(
+        assertThat(Attributes.read(new DefaultIncomingCloudEventMetadata<>(
                         "1.0", ID, URI.create("/shop"), "t", null, null, "o é", null, extensions, "payload")))
                 .contains(EVENT);
     }
 
     @Test
     void ofAMap() {
-        assertThat(Headers.read(prefixed("ce-"))).contains(EVENT);
+        assertThat(Attributes.read(prefixed("ce-"))).contains(EVENT);
     }
 
     @Test
@@ -181,12 +183,12 @@ class HeadersTest {
 
     @Test
     void whatSaysNothingIsNoEvent() {
-        assertThat(Headers.read(new ConsumerRecord<>("orders", 0, 0, "key", "value")))
+        assertThat(Attributes.read(new ConsumerRecord<>("orders", 0, 0, "key", "value")))
                 .isEmpty();
-        assertThat(Headers.read(jmsMessage(Map.of()))).isEmpty();
-        assertThat(Headers.read("payload")).isEmpty();
-        assertThat(Headers.areIn(String.class)).isFalse();
-        assertThat(Headers.areIn(HasProperties.class)).isFalse();
+        assertThat(Attributes.read(jmsMessage(Map.of()))).isEmpty();
+        assertThat(Attributes.read("payload")).isEmpty();
+        assertThat(Attributes.areIn(String.class)).isFalse();
+        assertThat(Attributes.areIn(HasProperties.class)).isFalse();
         assertThat(IncomingMessage.of(Message.of("payload"))
                         .carriers(getClass().getClassLoader())
                         .event())

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.capture.ScheduledRows;
-import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;

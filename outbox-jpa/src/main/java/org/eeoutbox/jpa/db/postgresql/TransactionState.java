@@ -1,11 +1,8 @@
 package org.eeoutbox.jpa.db.postgresql;
 
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.jspecify.annotations.NullMarked;
@@ -16,8 +13,6 @@ final class TransactionState {
 
     private static final String IN_FAILED_TRANSACTION = "25P02";
 
-    private static final Map<Class<?>, Optional<Method>> GETTERS = new ConcurrentHashMap<>();
-
     private TransactionState() {}
 
     /** Runs a statement only if another driver, or one that wraps pgjdbc, hides the state. */
@@ -25,12 +20,11 @@ final class TransactionState {
         try {
             // An XA connection is a proxy.
             Connection driver = connection.unwrap(Connection.class);
-            Method getter = GETTERS.computeIfAbsent(driver.getClass(), TransactionState::getter)
-                    .orElse(null);
-            if (getter != null && getter.invoke(driver) instanceof Enum<?> state) {
+            if (driver.getClass().getName().startsWith("org.postgresql.")
+                    && Reflection.tryCall(driver, "getTransactionState") instanceof Enum<?> state) {
                 return state.name().equals("FAILED");
             }
-        } catch (ReflectiveOperationException | SQLException hidden) {
+        } catch (SQLException hidden) {
             // The statement decides.
         }
         return rejectsStatements(connection);
@@ -52,16 +46,6 @@ final class TransactionState {
                 throw e;
             }
             return true;
-        }
-    }
-
-    private static Optional<Method> getter(Class<?> type) {
-        try {
-            return type.getName().startsWith("org.postgresql.")
-                    ? Optional.of(type.getMethod("getTransactionState"))
-                    : Optional.empty();
-        } catch (NoSuchMethodException e) {
-            return Optional.empty();
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.capture;
 
+import org.eeoutbox.jpa.provider.TransactionSql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

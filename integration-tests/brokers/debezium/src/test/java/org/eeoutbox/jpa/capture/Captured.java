@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.capture;
 
+import org.eeoutbox.jpa.provider.TransactionSql;
 import java.sql.Connection;
 import java.util.List;
 import java.util.stream.Stream;

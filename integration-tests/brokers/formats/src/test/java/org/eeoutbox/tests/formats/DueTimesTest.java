@@ -91,7 +91,7 @@ class DueTimesTest {
 
     /** The kit has no way to expect a failed deployment. */
     private static void dueTimes(Class<?> eventClass, String property) throws ReflectiveOperationException {
-        var named = Class.forName("org.eeoutbox.jpa.capture.DueTimes")
+        var named = Class.forName("org.eeoutbox.jpa.capture.metadata.DueTimes")
                 .getDeclaredMethod("named", Class.class, String.class, String.class);
         named.setAccessible(true);
         named.invoke(null, eventClass, property, "available-at");

@@ -21,7 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.eeoutbox.jpa.capture.ScheduledRows;
-import org.eeoutbox.jpa.capture.TransactionSql;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Schema;

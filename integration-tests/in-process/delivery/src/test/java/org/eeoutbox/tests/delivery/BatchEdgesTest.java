@@ -191,6 +191,30 @@ class BatchEdgesTest {
     }
 
     @Test
+    void aBatchThatTheDatabaseRollsBackAfterItsLastCallIsDeliveredAgain() {
+        deliver("batched", "w1 w2");
+        AtomicBoolean first = new AtomicBoolean(true);
+        SCRIPTS.put(
+                "a1",
+                books -> Ledger.registry().registerInterposedSynchronization(new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {
+                        if (first.getAndSet(false)) {
+                            Effects.update("ROLLBACK");
+                        }
+                    }
+
+                    @Override
+                    public void afterCompletion(int status) {}
+                }));
+
+        deliver("batched", "a1 b1 c1");
+
+        assertThat(first).isFalse();
+        assertThat(Effects.all()).containsExactlyInAnyOrder("w1", "w2", "a1", "b1", "c1");
+    }
+
+    @Test
     void anEventThatHasWaitedIsDeliveredSingly() {
         List<String> names = IntStream.range(0, 30).mapToObj(i -> "n" + i).toList();
         names.forEach(name -> SCRIPTS.put(name, books -> {

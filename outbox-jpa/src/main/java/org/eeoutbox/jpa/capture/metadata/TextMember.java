@@ -1,0 +1,148 @@
+package org.eeoutbox.jpa.capture.metadata;
+
+import jakarta.persistence.Entity;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.Sensitive;
+import org.eeoutbox.jpa.payload.WovenFields;
+import org.eeoutbox.spi.EventClasses;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a member of an event as text, through the value objects that wrap it. Immutable. */
+public final class TextMember {
+
+    /** The types of an aggregate id besides text and enums. */
+    public static final Set<Class<?>> ID_TYPES = Set.of(
+            UUID.class, int.class, Integer.class, long.class, Long.class, short.class, Short.class, BigInteger.class);
+
+    private static final int MAX_WRAPPERS = 5;
+
+    private final List<Member> path;
+
+    private TextMember(List<Member> path) {
+        this.path = path;
+    }
+
+    /**
+     * Checks that a member leads to a type that has a stable text form.
+     *
+     * @param subject begins an error message
+     * @param isText selects those types
+     * @param advice names them in an error message
+     */
+    public static TextMember of(Member member, String subject, Predicate<Class<?>> isText, String advice) {
+        List<Member> path = new ArrayList<>(List.of(member));
+        for (Class<?> type = Members.type(member); !isText.test(type); type = Members.type(path.get(path.size() - 1))) {
+            List<Member> content = content(type);
+            if (content.size() != 1 || path.size() > MAX_WRAPPERS) {
+                throw new OutboxConfigurationException(
+                        subject + " is a " + Members.type(member).getName() + ". " + advice
+                                + " A value object needs one field of such a type, or one @AggregateId member, at most "
+                                + MAX_WRAPPERS + " levels deep.");
+            }
+            if (Members.isSensitive(type, content.get(0))
+                    || Members.type(content.get(0)).isAnnotationPresent(Sensitive.class)) {
+                throw sensitive(subject);
+            }
+            path.add(content.get(0));
+        }
+        for (Member each : path) {
+            if (each instanceof Method method && method.getParameterCount() > 0) {
+                throw new OutboxConfigurationException(subject + " takes parameters. " + advice);
+            }
+            if (!((AccessibleObject) each).trySetAccessible()) {
+                throw new OutboxConfigurationException(
+                        subject + " cannot be read. Open its package to org.eeoutbox.jpa, or make it public.");
+            }
+        }
+        return new TextMember(path);
+    }
+
+    /** Whether values of the type can be an aggregate id. */
+    public static boolean isIdType(Class<?> type) {
+        return ID_TYPES.contains(type) || type.isEnum() || CharSequence.class.isAssignableFrom(type);
+    }
+
+    static OutboxConfigurationException sensitive(String subject) {
+        return new OutboxConfigurationException(subject + " is @Sensitive or part of a @Sensitive class, but would be"
+                + " published in clear text. Use another value, or mark only the members that are secret.");
+    }
+
+    /** The JDK's fields are not ours to read, and those of an entity's proxy are empty. */
+    private static List<Member> content(Class<?> type) {
+        List<Member> marked = Members.marked(type, AggregateId.class);
+        if (!marked.isEmpty() || type.getName().startsWith("java.") || type.isAnnotationPresent(Entity.class)) {
+            return marked;
+        }
+        return EventClasses.hierarchy(type).stream()
+                .<Member>flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                .filter(field -> !field.isSynthetic() && !WovenFields.includes(field))
+                .toList();
+    }
+
+    /** The type that has the text form, inside any value objects. */
+    public Class<?> textType() {
+        return Members.type(path.get(path.size() - 1));
+    }
+
+    /** Null if the member or the content of a value object is null. */
+    @Nullable
+    public String read(Object event, String purpose) {
+        return read(path, event, purpose);
+    }
+
+    /** The same for the member's value, or one that it wraps. Null also if the value is of no such type. */
+    @Nullable
+    public String readValue(Object value, Predicate<Class<?>> isText, String purpose) {
+        for (int i = 0; i < path.size(); i++) {
+            if (Members.type(path.get(i)).isInstance(value)) {
+                return read(path.subList(i + 1, path.size()), value, purpose);
+            }
+        }
+        return isText.test(value.getClass()) ? read(List.of(), value, purpose) : null;
+    }
+
+    /** Reads an accessible member of an event, or of a value object in it. */
+    static @Nullable Object valueOf(Member member, Object owner, Object event, String purpose) {
+        try {
+            return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
+        } catch (InvocationTargetException e) {
+            throw new OutboxMessageException(
+                    "The method '" + member.getName() + "', which gives " + purpose + " of "
+                            + event.getClass().getName() + ", failed: see the cause.",
+                    e.getTargetException());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("It was made accessible.", e);
+        }
+    }
+
+    private static @Nullable String read(List<Member> members, Object start, String purpose) {
+        Object value = start;
+        for (Member member : members) {
+            value = valueOf(member, value, start, purpose);
+            if (value == null) {
+                return null;
+            }
+        }
+        if (value instanceof Locale locale) {
+            return locale.toLanguageTag();
+        }
+        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+}

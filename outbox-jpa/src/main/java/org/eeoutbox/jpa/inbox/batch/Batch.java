@@ -1,0 +1,279 @@
+package org.eeoutbox.jpa.inbox.batch;
+
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.consumer.AbortPolicy;
+import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.jpa.capture.Capture;
+import org.eeoutbox.jpa.inbox.tenant.Recipient;
+import org.eeoutbox.jpa.inbox.tenant.TenantHook;
+import org.eeoutbox.jpa.inbox.transaction.CommitProof;
+import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.provider.BatchContext;
+import org.eeoutbox.jpa.provider.JpaProvider;
+import org.eeoutbox.jpa.provider.TransactionSql;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction of one batch. A call can commit or roll back its connection without JTA noticing, so two rules hold:
+ *
+ * <ol>
+ *   <li>An event's key is stored just before its call, by the inbox's ordinary path, and all that the call does is written before
+ *       the next one begins. So whenever the transaction ends, each earlier event has both its key and its effects, or neither.
+ *   <li>The batch is acked only if it has committed the database transaction that it began. That is checked after each call, and
+ *       before the commit. Otherwise its events are delivered singly, and the inbox skips those that are done.
+ * </ol>
+ */
+public final class Batch implements SharedTransaction, Synchronization {
+
+    private static final ThreadLocal<Batch> CURRENT = new ThreadLocal<>();
+
+    private final TransactionSynchronizationRegistry registry;
+    private final EntityManager em;
+    private final OwnTransaction ownTransaction;
+    private final TenantHook hook;
+    private final CurrentStore stores;
+    private final Supplier<Optional<String>> usedBean;
+    private final BatchConnection connection;
+    private final List<Runnable> afterCommit = new ArrayList<>();
+    private String consumer = "";
+    private int lockTimeoutSeconds;
+    private BatchContext context = Optional::empty;
+    private Optional<String> difference = Optional.empty();
+
+    /** Asks for the key of the current call; null until that has one. */
+    private @Nullable Predicate<CallerSql> key;
+
+    private boolean callCommitted;
+    private boolean declined;
+    private volatile boolean committing;
+    private volatile boolean committed;
+
+    /** @param usedBean describes a transaction-scoped bean that the thread's transaction has used */
+    Batch(
+            HostModule host,
+            OwnTransaction ownTransaction,
+            TenantHook hook,
+            CurrentStore stores,
+            Supplier<Optional<String>> usedBean) {
+        this.registry = host.registry();
+        this.em = host.entityManager();
+        this.ownTransaction = ownTransaction;
+        this.hook = hook;
+        this.stores = stores;
+        this.usedBean = usedBean;
+        this.connection = new BatchConnection(em);
+    }
+
+    /** The batch in whose transaction this thread is calling a consumer. */
+    public static Optional<Batch> current() {
+        return Optional.ofNullable(CURRENT.get()).filter(Batch::isCurrent);
+    }
+
+    /** Makes the calls in the thread's transaction. Marks that for rollback itself, since Payara would commit after an {@code Error}. */
+    boolean run(Predicate<SharedTransaction> calls) {
+        try {
+            registry.putResource(Batch.class, this);
+            registry.registerInterposedSynchronization(this);
+            CURRENT.set(this);
+            declined = !calls.test(this);
+            if (!declined) {
+                // A batch never accepts an aborted transaction, which has taken the other calls' writes along.
+                new CommitProof(
+                                registry,
+                                consumer,
+                                new AbortPolicy(Setting.INBOX_ABORTED_TRANSACTION.key(consumer), false),
+                                null)
+                        .require();
+                registry.registerInterposedSynchronization(new LastStep());
+                committing = true;
+            }
+        } finally {
+            CURRENT.remove();
+            if (!committing) {
+                connection.release();
+                if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+                    registry.setRollbackOnly();
+                }
+            }
+        }
+        return committing;
+    }
+
+    /** Whether the calls have asked for the rollback. */
+    boolean isDeclined() {
+        return declined;
+    }
+
+    /** Call it after the transaction. Returns whether the events may be acked. */
+    boolean finish() {
+        if (committed) {
+            afterCommit.forEach(Runnable::run);
+        } else if (!declined) {
+            throw cannotCommit();
+        }
+        return committed && !callCommitted;
+    }
+
+    private static OutboxTransactionRequiredException cannotCommit() {
+        return new OutboxTransactionRequiredException("The transaction of a batch was rolled back, or has timed out.");
+    }
+
+    @Override
+    public void begin(String consumer, Duration lockTimeout) {
+        this.consumer = consumer;
+        if (Recipient.current(stores, consumer).schema().dialect().hasStatementTimeouts()) {
+            lockTimeoutSeconds = (int) Math.max(1, lockTimeout.toSeconds());
+        }
+        hook.prepare();
+        context = JpaProvider.of(em).beginBatch();
+        context.difference().ifPresent(this::noteDifference);
+    }
+
+    /** For the inbox's statements; 0 for none. */
+    public int lockTimeoutSeconds() {
+        return lockTimeoutSeconds;
+    }
+
+    /** The inbox has stored a new key. A further one within the call is from the application's own use of {@code Inbox}. */
+    public void received(Schema schema, String name, String id) {
+        if (key == null) {
+            key = sql -> schema.dialect().stillHas(schema.inboxContext().through(sql), name, id);
+            connection.mark(schema.dialect());
+        }
+    }
+
+    @Override
+    public void flush() {
+        if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
+            throw cannotCommit();
+        }
+        em.flush();
+        context.flushed();
+    }
+
+    @Override
+    public void endCall() {
+        flush();
+        Capture.flush(registry);
+        context.difference().or(usedBean).ifPresent(this::noteDifference);
+        em.clear();
+        checkTransaction();
+        key = null;
+    }
+
+    /** Whether a rollback would undo the current call. */
+    boolean canRollBack() {
+        checkTransaction();
+        return !callCommitted;
+    }
+
+    /**
+     * Throws if the call has rolled back. If it has left the connection in auto-commit, its later writes are durable, and asking
+     * for its key makes that durable too.
+     */
+    private void checkTransaction() {
+        if (connection.isMarkLost()) {
+            if (connection.isAborted()) {
+                throw cannotCommit();
+            }
+            noteDifference("a call has committed or rolled back its transaction, which the other calls would share");
+            if (key == null || !connection.ask(key)) {
+                throw cannotCommit();
+            }
+            callCommitted = true;
+        }
+    }
+
+    @Override
+    public boolean hasCallCommitted() {
+        return callCommitted;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION
+                && equals(registry.getResource(Batch.class));
+    }
+
+    @Override
+    public boolean isCommitting() {
+        return committing;
+    }
+
+    @Override
+    public boolean isCommitted() {
+        return committed;
+    }
+
+    @Override
+    public void noteDifference(String reason) {
+        difference = difference.or(() -> Optional.of(reason));
+    }
+
+    @Override
+    public Optional<String> difference() {
+        return difference;
+    }
+
+    @Override
+    public boolean outside(BooleanSupplier work) {
+        return ownTransaction.suspended(work::getAsBoolean);
+    }
+
+    @Override
+    public void afterCommit(Runnable action) {
+        afterCommit.add(action);
+    }
+
+    @Override
+    public boolean abort() {
+        return connection.rollBack();
+    }
+
+    @Override
+    public void beforeCompletion() {}
+
+    /** After a timeout, WildFly calls this on another thread, and then returns the connection to the pool. */
+    @Override
+    public void afterCompletion(int status) {
+        connection.release();
+        committed = status == Status.STATUS_COMMITTED;
+    }
+
+    /**
+     * Follows the application's synchronizations before the commit. After it, servers use either order, so this or the batch
+     * itself precedes them.
+     */
+    private final class LastStep implements Synchronization {
+
+        @Override
+        public void beforeCompletion() {
+            connection.release();
+            if (!callCommitted && connection.isMarkLost(TransactionSql.late(em))) {
+                registry.setRollbackOnly();
+                throw cannotCommit();
+            }
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            Batch.this.afterCompletion(status);
+        }
+    }
+}

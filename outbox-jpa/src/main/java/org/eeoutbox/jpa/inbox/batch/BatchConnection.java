@@ -1,0 +1,97 @@
+package org.eeoutbox.jpa.inbox.batch;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Predicate;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.InboxDialect.TransactionMark;
+import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.provider.TransactionSql;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database's side of a batch's transaction. It knows whether the connection is still in that transaction, and lets another
+ * thread roll it back, for which JTA has no portable way. Thread-safe: the batch cannot end, and so return its connection to the
+ * pool, during that rollback.
+ */
+final class BatchConnection {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
+
+    /** @param connection the driver's, since a pool's handle may refuse other threads, and Hibernate closes it after each statement */
+    private record Marked(Dialect dialect, TransactionMark mark, Connection connection) {}
+
+    private final EntityManager em;
+    private volatile @Nullable Marked marked;
+    private boolean released;
+    private boolean aborted;
+
+    BatchConnection(EntityManager em) {
+        this.em = em;
+    }
+
+    /** Marks the transaction, unless that has been done. */
+    void mark(Dialect dialect) {
+        if (marked == null) {
+            marked = use(handle -> new Marked(
+                    dialect,
+                    dialect.markTransaction(new TransactionSql.ByConnection(handle)),
+                    handle.getMetaData().getConnection()));
+        }
+    }
+
+    /** Whether the transaction that was marked has ended. */
+    boolean isMarkLost() {
+        return ask(this::isMarkLost);
+    }
+
+    /** The same during the commit, when the provider may not lend its connection. */
+    boolean isMarkLost(CallerSql sql) {
+        Marked known = marked;
+        return known != null && !known.mark().remains(sql);
+    }
+
+    /** Goes past JPA, which would mark the transaction for rollback after an expected SQL error. */
+    boolean ask(Predicate<CallerSql> question) {
+        return use(handle -> question.test(new TransactionSql.ByConnection(handle)));
+    }
+
+    private <T> T use(TransactionSql.Work<T> work) {
+        try {
+            return TransactionSql.early(em)
+                    .withConnection(work)
+                    .orElseThrow(() -> new PersistenceException("The JPA provider does not lend its connection."));
+        } catch (SQLException e) {
+            throw new PersistenceException(e);
+        }
+    }
+
+    /** Returns whether it has rolled back. It uses SQL, because pools refuse {@link Connection#rollback} within JTA. */
+    synchronized boolean rollBack() {
+        Marked known = marked;
+        if (known == null || released) {
+            return false;
+        }
+        try {
+            CallerSql sql = new TransactionSql.ByConnection(known.connection());
+            aborted = known.dialect().rollBackFromOutside(Sql.verbatim(known.connection()), () -> !isMarkLost(sql));
+            return aborted;
+        } catch (SQLException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot roll back a batch whose call hangs.", e);
+            return false;
+        }
+    }
+
+    synchronized boolean isAborted() {
+        return aborted;
+    }
+
+    /** From now on, no other thread uses the connection. */
+    synchronized void release() {
+        released = true;
+    }
+}

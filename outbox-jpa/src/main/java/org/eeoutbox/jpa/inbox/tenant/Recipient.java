@@ -1,0 +1,63 @@
+package org.eeoutbox.jpa.inbox.tenant;
+
+import java.util.Optional;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.tenant.QualifiedId;
+import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.wiring.stores.CurrentStore;
+
+/**
+ * Whose inbox takes an event.
+ *
+ * @param schema that of the current tenant's store
+ * @param tenant the name that keeps the event's keys apart from those of other tenants; empty if they need none
+ */
+public record Recipient(Schema schema, Optional<String> tenant) {
+
+    /** A store that is unlisted or has unfit tables is like one that is down: no fault of the event, which must not be skipped. */
+    public static Recipient current(CurrentStore stores, String consumer) {
+        try {
+            CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");
+            return new Recipient(scope.store().schema(), scope.tenant());
+        } catch (OutboxConfigurationException e) {
+            throw new OutboxStoreException("The inbox cannot use the tenant's store. " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * An outbox's own event keeps its keys. Its id is globally unique, and its position names the tenant exactly if its
+     * producer has counted per tenant.
+     */
+    public Recipient of(EventMetadata event) {
+        return tenant.isPresent() && isFromOutbox(event) ? new Recipient(schema, Optional.empty()) : this;
+    }
+
+    /** Of the UUIDs that have a source, {@link ReceivedEvent} leaves only an outbox's without a scope. */
+    private static boolean isFromOutbox(EventMetadata event) {
+        String id = event.attribute("id").orElse(null);
+        return event.attribute("source").isPresent()
+                && event.attribute("aggregatetype").isPresent()
+                && Attributes.read(event)
+                        .filter(read -> read.id().equals(id) && read.idScope().isEmpty())
+                        .isPresent();
+    }
+
+    /** An event's position among those of its tenant. */
+    public Optional<Position> position(ReceivedEvent event) {
+        return tenant.isEmpty() ? event.position() : event.position().map(each -> qualify(each, tenant.get()));
+    }
+
+    private static Position qualify(Position position, String tenant) {
+        if (QualifiedId.belongsTo(position.aggregateId(), tenant)) {
+            return position;
+        }
+        String id = QualifiedId.of(tenant, position.aggregateId()).storedOrHashed();
+        return new Position(
+                position.source(), position.aggregateType(), id, position.sequence(), position.previousSequence());
+    }
+}

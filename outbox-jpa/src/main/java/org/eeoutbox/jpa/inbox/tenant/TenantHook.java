@@ -1,0 +1,130 @@
+package org.eeoutbox.jpa.inbox.tenant;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import java.util.Optional;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.tenant.AfterBeginException;
+import org.eeoutbox.internal.tenant.TenantCall;
+import org.eeoutbox.jpa.capture.tenant.TransactionTenant;
+import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
+import org.eeoutbox.jpa.wiring.HostModule;
+import org.eeoutbox.jpa.wiring.stores.JdbcStores;
+import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls {@link Tenants#afterBegin} once for each transaction of a consumer. JTA does not announce a new transaction, so the inbox,
+ * batches and interceptors all report the one they run in, and the first report counts. Thread-safe.
+ */
+@ApplicationScoped
+@SuppressWarnings("NullAway.Init") // CDI sets the fields.
+public class TenantHook {
+
+    /** Set within a consumer that the dispatcher has not called. */
+    private static final ThreadLocal<Boolean> CONSUMING = new ThreadLocal<>();
+
+    /** Set within the application's bean, which may itself be an EJB or call one. */
+    private static final ThreadLocal<Boolean> IN_BEAN = new ThreadLocal<>();
+
+    @Inject
+    private HostModule host;
+
+    @Inject
+    private JdbcStores stores;
+
+    /** For CDI. */
+    protected TenantHook() {}
+
+    /** Has the transactions that a step begins prepared too. */
+    public static <T extends @Nullable Object, E extends Exception> T consuming(TenantCall.Work<T, E> step) throws E {
+        return with(CONSUMING, step);
+    }
+
+    /** Prepares the thread's transaction if it is a consumer's, and has not been prepared. */
+    void intercept() {
+        if ((CurrentDelivery.exists() || CONSUMING.get() != null) && IN_BEAN.get() == null) {
+            prepare();
+        }
+    }
+
+    /** Prepares the thread's transaction unless it has been. */
+    public void prepare() {
+        if (stores.tenants().isPresent() && isActive() && prepared().isEmpty()) {
+            current().ifPresent(this::callHook);
+        }
+    }
+
+    /** Runs the inbox and its consumer. {@code Inbox.process} may do that within another tenant's transaction. */
+    public <T, E extends Exception> T inInbox(TenantCall.Work<T, E> step) throws E {
+        Optional<String> tenant = current();
+        if (tenant.isEmpty()) {
+            return step.run();
+        }
+        String outer = prepared().orElse(null);
+        if (outer == null || outer.equals(tenant.get())) {
+            prepare();
+            return consuming(step);
+        }
+        host.entityManager().flush();
+        callHook(tenant.get());
+        T result = consuming(step);
+        host.entityManager().flush();
+        return new TenantCall(stores.tenants().orElseThrow(), outer, OutboxConfigurationException::new).run(() -> {
+            callHook(outer);
+            return result;
+        });
+    }
+
+    /** Call it after the inbox's statements, which are not the application's use of the persistence context. */
+    public void checkSession(String consumer) {
+        current()
+                .ifPresent(tenant -> TransactionTenant.of(host.registry())
+                        .check(host.entityManager(), tenant, () -> "The consumer '" + consumer + "' was called"));
+    }
+
+    private Optional<String> current() {
+        return stores.tenants().flatMap(bean -> with(IN_BEAN, bean::current));
+    }
+
+    private Optional<String> prepared() {
+        return Optional.ofNullable((String) host.registry().getResource(TenantHook.class));
+    }
+
+    private boolean isActive() {
+        return host.registry().getTransactionStatus() == Status.STATUS_ACTIVE;
+    }
+
+    private void callHook(String tenant) {
+        host.registry().putResource(TenantHook.class, tenant);
+        Runnable leave = PayaraEnlistment.enter();
+        try {
+            with(IN_BEAN, () -> {
+                stores.tenants().orElseThrow().afterBegin(tenant);
+                return true;
+            });
+        } catch (Exception | Error e) {
+            if (isActive()) {
+                host.registry().setRollbackOnly();
+            }
+            throw new AfterBeginException(tenant, e);
+        } finally {
+            leave.run();
+        }
+    }
+
+    private static <T extends @Nullable Object, E extends Exception> T with(
+            ThreadLocal<Boolean> flag, TenantCall.Work<T, E> step) throws E {
+        if (flag.get() != null) {
+            return step.run();
+        }
+        flag.set(true);
+        try {
+            return step.run();
+        } finally {
+            flag.remove();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.eeoutbox.jpa.inbox.transaction;
+
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.eeoutbox.internal.consumer.AbortPolicy;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.server.EnlistedConnections;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fails a consumer's transaction that its database has aborted, since JTA would report a commit. After a caught SQL error,
+ * PostgreSQL turns the commit into a rollback. After a caught deadlock, InnoDB and H2 commit only the later statements.
+ *
+ * <p>A database of the first kind is asked through its driver, on every enlisted connection. For the second kind, the
+ * transaction must have left a {@link Trace} before the call. Used by the transaction's thread only.
+ */
+public final class CommitProof implements Synchronization {
+
+    /**
+     * Something that the transaction did before the call, and that a rollback undoes.
+     *
+     * @param remains runs one statement, and may be asked only once
+     */
+    public record Trace(Dialect dialect, BooleanSupplier remains) {}
+
+    private static final List<Dialect> DIALECTS = Dialect.all();
+
+    private final TransactionSynchronizationRegistry registry;
+    private final String consumer;
+    private final AbortPolicy policy;
+    private final @Nullable Trace trace;
+    private boolean registered;
+    private boolean completed;
+
+    public CommitProof(
+            TransactionSynchronizationRegistry registry, String consumer, AbortPolicy policy, @Nullable Trace trace) {
+        this.registry = registry;
+        this.consumer = consumer;
+        this.policy = policy;
+        this.trace = trace;
+    }
+
+    /** Empty for a database that the outbox does not support. */
+    static Optional<Dialect> dialectOf(Connection connection) {
+        try {
+            String product = connection.getMetaData().getDatabaseProductName();
+            return DIALECTS.stream()
+                    .filter(each -> each.name().equalsIgnoreCase(product))
+                    .findFirst();
+        } catch (SQLException closed) {
+            return Optional.empty(); // Its commit fails too.
+        }
+    }
+
+    /**
+     * Call it when the consumer has returned. The drivers are asked at once, before a later statement fails with a less
+     * helpful error. All is checked again just before the commit, after the observers and the provider's flush.
+     */
+    public void require() {
+        if (policy.accepts() || registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
+            return;
+        }
+        askDrivers();
+        if (!registered) {
+            registered = true;
+            registry.registerInterposedSynchronization(this);
+        }
+    }
+
+    /** Payara may call this twice with XA. */
+    @Override
+    public void beforeCompletion() {
+        if (completed || registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK) {
+            return;
+        }
+        completed = true;
+        boolean proved = askDrivers();
+        if (trace != null && !proved && !trace.remains().getAsBoolean()) {
+            throw aborted(trace.dialect());
+        }
+    }
+
+    @Override
+    public void afterCompletion(int status) {}
+
+    /** Returns whether the database of the trace has answered, so that its statement can be saved. */
+    private boolean askDrivers() {
+        List<Connection> connections;
+        try {
+            connections = EnlistedConnections.of(registry);
+        } catch (ReflectiveOperationException e) {
+            return false; // The inbox has its trace, and CallsWithoutInbox warns.
+        }
+        boolean answered = false;
+        for (Connection connection : connections) {
+            Dialect dialect = dialectOf(connection).orElse(null);
+            if (dialect != null && dialect.remembersAbort()) {
+                if (isAborted(dialect, connection)) {
+                    throw aborted(dialect);
+                }
+                answered |= trace != null && trace.dialect().name().equals(dialect.name());
+            }
+        }
+        return answered;
+    }
+
+    private boolean isAborted(Dialect dialect, Connection connection) {
+        try {
+            return dialect.isAborted(connection);
+        } catch (SQLException e) {
+            throw new IllegalStateException(
+                    "Cannot tell whether the transaction of the consumer '" + consumer + "' can commit.", e);
+        }
+    }
+
+    private AbortedTransactionException aborted(Dialect dialect) {
+        return new AbortedTransactionException(consumer, dialect, policy);
+    }
+}

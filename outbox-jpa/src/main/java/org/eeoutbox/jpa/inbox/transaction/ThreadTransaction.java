@@ -1,0 +1,81 @@
+package org.eeoutbox.jpa.inbox.transaction;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.UserTransaction;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
+import org.eeoutbox.jpa.wiring.HostModule;
+import org.jspecify.annotations.Nullable;
+
+/** The JTA transaction of a consumer's thread. Thread-safe. */
+@ApplicationScoped
+public class ThreadTransaction {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    private HostModule host;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    private Instance<UserTransaction> demarcations;
+
+    private volatile @Nullable UserTransaction demarcation;
+
+    /** For CDI. */
+    protected ThreadTransaction() {}
+
+    public boolean exists() {
+        return host.registry().getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
+    }
+
+    /** Does nothing if the transaction can no longer commit. */
+    void onCommit(Runnable action) {
+        if (host.registry().getTransactionStatus() == Status.STATUS_ACTIVE) {
+            host.registry().registerInterposedSynchronization(new AfterCommit(action));
+        }
+    }
+
+    void markForRollback() {
+        if (host.registry().getTransactionStatus() == Status.STATUS_ACTIVE) {
+            host.registry().setRollbackOnly();
+        }
+    }
+
+    /** CDI's bean is a proxy that repeats this look-up for every method, which costs more than the method. */
+    private UserTransaction find() {
+        try {
+            return InitialContext.doLookup("java:comp/UserTransaction");
+        } catch (NamingException e) {
+            return demarcations.get();
+        }
+    }
+
+    /** Rolls back a transaction that a call has left, and returns whether there was one. Also resets the timeout. */
+    public boolean reset() {
+        boolean left = exists();
+        try {
+            PayaraEnlistment.reset();
+            UserTransaction user = demarcation;
+            if (user == null) {
+                user = find();
+                demarcation = user;
+            }
+            if (left) {
+                user.rollback();
+            }
+            user.setTransactionTimeout(0);
+        } catch (SystemException | RuntimeException e) {
+            // A transaction that stays fails each later call on this thread, so nothing is lost.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot reset the transaction of a consumer's thread.", e);
+        }
+        return left;
+    }
+}

@@ -1,0 +1,70 @@
+package org.eeoutbox.jpa.inbox.transaction;
+
+import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import java.io.Serializable;
+import java.util.concurrent.CompletionStage;
+import org.eeoutbox.internal.consumer.AbortPolicy;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.TransactionWatched;
+import org.eeoutbox.jpa.inbox.tenant.TenantHook;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the transaction that a container has begun around a typed consumer. Containers roll one back without an
+ * exception if it is merely marked, and commit it after a nack. Runs inside all other interceptors but the inbox's.
+ */
+@TransactionWatched
+@Interceptor
+@Priority(Interceptor.Priority.PLATFORM_AFTER + 90)
+public class TransactionWatch implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    private final ThreadTransaction transaction;
+    private final CallsWithoutInbox calls;
+    private final TenantHook hook;
+
+    @Inject
+    TransactionWatch(ThreadTransaction transaction, CallsWithoutInbox calls, TenantHook hook) {
+        this.hook = hook;
+        this.calls = calls;
+        this.transaction = transaction;
+    }
+
+    @AroundInvoke
+    @Nullable
+    Object watch(InvocationContext call) throws Exception {
+        CallOutcome outcome =
+                CurrentDelivery.of(call).map(CurrentDelivery::outcome).orElse(null);
+        if (outcome == null || !transaction.exists()) {
+            return call.proceed();
+        }
+        transaction.onCommit(outcome.enterTransaction());
+        boolean failed = false;
+        try {
+            hook.prepare(); // An interceptor of the application may have begun the transaction.
+            AbortPolicy policy =
+                    outcome.abortPolicy().orElse(null); // A batch has none, and the inbox proves its commit.
+            Object result = policy == null ? call.proceed() : calls.call(call.getMethod(), policy, call::proceed);
+            failed = result instanceof CompletionStage<?> stage
+                    && stage.toCompletableFuture().isCompletedExceptionally();
+            return result;
+        } catch (Error e) {
+            failed = true; // Payara would commit.
+            throw e;
+        } catch (Exception e) {
+            // Any other is left to the method's own rollback rules.
+            failed = e instanceof AbortedTransactionException || outcome.rollsBack(e);
+            throw e;
+        } finally {
+            if (failed || outcome.failure().isPresent()) {
+                transaction.markForRollback();
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package org.eeoutbox.jpa.inbox.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.RelayedEvent;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the attributes of a CloudEvent in whatever carries them, with the reader of the carrier's transport. */
+public final class Attributes {
+
+    static final KafkaReader KAFKA = new KafkaReader();
+    public static final List<HeaderReader> TRANSPORTS =
+            List.of(KAFKA, new AmqpReader(), new CloudEventReader(), new JmsReader());
+    private static final HeaderReader GENERIC = new GenericReader();
+    private static final Map<Class<?>, Optional<HeaderReader>> BY_TYPE = new ConcurrentHashMap<>();
+
+    private Attributes() {}
+
+    /** Whether values of a class can have attributes. */
+    public static boolean areIn(Class<?> type) {
+        return isAuthoritative(type) || GENERIC.reads(type);
+    }
+
+    /** False for what merely looks like headers, and may be a message's body. */
+    public static boolean isAuthoritative(Class<?> type) {
+        return type == ReceivedEvent.class
+                || EventMetadata.class.isAssignableFrom(type)
+                || transport(type).isPresent();
+    }
+
+    public static Optional<HeaderReader> transport(Class<?> type) {
+        return BY_TYPE.computeIfAbsent(
+                type,
+                key -> TRANSPORTS.stream().filter(reader -> reader.reads(key)).findFirst());
+    }
+
+    /** The event that a value describes; empty if it does not. */
+    public static Optional<ReceivedEvent> read(Object carrier) {
+        if (carrier instanceof ReceivedEvent event) {
+            return Optional.of(event);
+        }
+        if (carrier instanceof EventMetadata event) {
+            return ReceivedEvent.ofCloudEvent(name -> event instanceof RelayedEvent && name.equals("previoussequence")
+                    ? null
+                    : event.attribute(name).orElse(null));
+        }
+        HeaderReader reader = reader(carrier.getClass());
+        return prefix(carrier)
+                .flatMap(prefix -> ReceivedEvent.ofCloudEvent(name -> text(reader.header(carrier, prefix + name))));
+    }
+
+    public static HeaderReader reader(Class<?> type) {
+        return transport(type).orElse(GENERIC);
+    }
+
+    /** What the names of the carrier's CloudEvents attributes begin with; empty if it has no id. */
+    static Optional<String> prefix(Object carrier) {
+        HeaderReader reader = reader(carrier.getClass());
+        return reader.reads(carrier.getClass())
+                ? reader.prefixes().stream()
+                        .filter(prefix -> reader.header(carrier, prefix + "id") != null)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    public static @Nullable String text(@Nullable Object value) {
+        if (value instanceof Optional<?> optional) {
+            return text(optional.orElse(null));
+        }
+        return value instanceof byte[] bytes ? new String(bytes, UTF_8) : Objects.toString(value, null);
+    }
+}

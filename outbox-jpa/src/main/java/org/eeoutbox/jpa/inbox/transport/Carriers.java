@@ -1,0 +1,137 @@
+package org.eeoutbox.jpa.inbox.transport;
+
+import static org.eeoutbox.internal.reflect.Reflection.is;
+import static org.eeoutbox.internal.reflect.Reflection.tryCall;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.jspecify.annotations.Nullable;
+
+/** The objects of one delivery that may identify its event: a method's arguments, or the parts of a message. */
+public final class Carriers {
+
+    private final List<?> values;
+
+    /** The body that belongs to an {@link EventMetadata} among the values, if it is still as the broker has sent it. */
+    private final @Nullable Object body;
+
+    public Carriers(Stream<?> candidates) {
+        this(candidates, null);
+    }
+
+    public Carriers(Stream<?> candidates, @Nullable Object body) {
+        this.values = candidates.filter(Objects::nonNull).toList();
+        this.body = body;
+    }
+
+    /** Throws if the body is unreadable. */
+    private Optional<StructuredEvent> structured() {
+        return values.stream().flatMap(value -> structured(value).stream()).findFirst();
+    }
+
+    private Optional<StructuredEvent> structured(Object carrier) {
+        if (carrier instanceof EventMetadata event) {
+            return StructuredEvent.in(
+                    TransportMetadata.contentType(event),
+                    () -> body,
+                    name -> event.attribute(name).orElse(null));
+        }
+        return Attributes.transport(carrier.getClass()).flatMap(reader -> reader.structured(carrier));
+    }
+
+    /** What the transport says comes first, so that neither a body nor another header can override it. */
+    public Optional<ReceivedEvent> event() {
+        return structured()
+                .flatMap(event -> ReceivedEvent.ofCloudEvent(event.attributes()::get))
+                .or(() -> first(values.stream().filter(value -> Attributes.isAuthoritative(value.getClass()))))
+                .or(() -> first(values.stream()));
+    }
+
+    /** The attributes and headers, from the carriers that {@link #event} reads. A {@link ReceivedEvent} has none. */
+    public Optional<EventMetadata> metadata() {
+        List<?> all = values.stream()
+                .filter(value -> !(value instanceof ReceivedEvent) && Attributes.areIn(value.getClass()))
+                .sorted(Comparator.comparingInt(Carriers::rank))
+                .toList();
+        List<?> authoritative = all.stream()
+                .filter(value -> Attributes.isAuthoritative(value.getClass()))
+                .toList();
+        List<Envelope> candidates = Stream.of(authoritative, all)
+                .filter(carriers -> !carriers.isEmpty())
+                .map(carriers -> TransportMetadata.envelope(carriers, structured(), null))
+                .toList();
+        return candidates.stream()
+                .filter(event -> event.metadata().attribute("id").isPresent())
+                .findFirst()
+                .or(() -> candidates.stream().findFirst())
+                .map(Envelope::metadata);
+    }
+
+    /** The event for a typed consumer, whose payload never counts as headers. */
+    public Envelope envelope(@Nullable Object payload) {
+        List<?> carriers = values.stream()
+                .filter(value -> !value.equals(payload) && Attributes.areIn(value.getClass()))
+                .sorted(Comparator.comparingInt(Carriers::rank))
+                .toList();
+        try {
+            return TransportMetadata.envelope(carriers, structured(), payload);
+        } catch (OutboxMessageException unreadable) {
+            return TransportMetadata.unreadable(carriers, payload);
+        }
+    }
+
+    /** SmallRye's metadata has no defined order. */
+    private static int rank(Object carrier) {
+        return Attributes.transport(carrier.getClass())
+                .map(Attributes.TRANSPORTS::indexOf)
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    private static Optional<ReceivedEvent> first(Stream<?> carriers) {
+        return carriers.flatMap(carrier -> Attributes.read(carrier).stream()).findFirst();
+    }
+
+    /** A payload or a record as it would be in binary mode, given the type that the consumer declares for it. */
+    @Nullable
+    public Object toBinary(@Nullable Object payload, Type declared) {
+        Optional<StructuredEvent> structured = structured();
+        if (structured.isEmpty()) {
+            return payload;
+        }
+        Class<?> type = raw(declared);
+        // A consumer of SmallRye's CloudEventMetadata keeps what the connector made, provided that it fits.
+        boolean fits = type.isInstance(payload) || (type != String.class && type != byte[].class);
+        if (payload != null && is(payload.getClass(), KafkaReader.RECORD)) {
+            Class<?> valueType = raw(payloadType(declared));
+            return hasParsedMetadata() && valueType.isInstance(tryCall(payload, "value"))
+                    ? payload
+                    : Attributes.KAFKA.toBinary(payload, structured.get(), valueType);
+        }
+        return structured.get().isEnvelope(payload) || !fits ? structured.get().data(type) : payload;
+    }
+
+    /** Returns {@code Object} for a wildcard or a type variable. */
+    private static Class<?> raw(Type type) {
+        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+        return raw instanceof Class<?> plain ? plain : Object.class;
+    }
+
+    /** The payload type of a message or record type, which is its last type argument. */
+    public static Type payloadType(Type type) {
+        Type[] arguments = type instanceof ParameterizedType generic ? generic.getActualTypeArguments() : new Type[0];
+        return arguments.length == 0 ? Object.class : arguments[arguments.length - 1];
+    }
+
+    private boolean hasParsedMetadata() {
+        return values.stream().anyMatch(value -> is(value.getClass(), CloudEventReader.METADATA));
+    }
+}

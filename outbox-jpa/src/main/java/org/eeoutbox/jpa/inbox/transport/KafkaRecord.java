@@ -1,0 +1,35 @@
+package org.eeoutbox.jpa.inbox.transport;
+
+import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.internal.reflect.Reflection.tryCall;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Header;
+import org.eeoutbox.internal.consumer.RecordMetadata.Place;
+
+/** A record of a server's Kafka connector. Uses Kafka's classes by name. */
+record KafkaRecord(Object record) {
+
+    RecordMetadata metadata() {
+        Place place = new Place(
+                String.valueOf(tryCall(record, "topic")),
+                number("partition").intValue(),
+                number("offset").longValue(),
+                number("timestamp").longValue());
+        return RecordMetadata.ofKafka(place, tryCall(record, "key"), headers());
+    }
+
+    private Number number(String accessor) {
+        return (Number) requireNonNull(tryCall(record, accessor), accessor);
+    }
+
+    private List<Header> headers() {
+        return tryCall(tryCall(record, "headers"), "toArray") instanceof Object[] headers
+                ? Stream.of(headers)
+                        .map(each -> new Header(String.valueOf(tryCall(each, "key")), (byte[]) tryCall(each, "value")))
+                        .toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,5 @@
+/** Workarounds for Open Liberty. */
+@NullMarked
+package org.eeoutbox.jpa.server.liberty;
+
+import org.jspecify.annotations.NullMarked;

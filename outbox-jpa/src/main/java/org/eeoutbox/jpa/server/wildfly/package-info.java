@@ -1,0 +1,5 @@
+/** Workarounds for WildFly. */
+@NullMarked
+package org.eeoutbox.jpa.server.wildfly;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package org.eeoutbox.jpa.wiring.stores;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.spi.Tenants;
+
+/** Finds the tenant and the store of the calling thread. Thread-safe. */
+public final class CurrentStore {
+
+    /**
+     * For whom a thread works.
+     *
+     * @param tenant empty only if the application has no {@link Tenants} bean
+     */
+    public record Scope(Optional<String> tenant, JdbcStore store) {}
+
+    private final JdbcStores stores;
+    private final Consumer<Runnable> outsideTransaction;
+    private final Scope withoutTenants;
+
+    CurrentStore(JdbcStores stores, Consumer<Runnable> outsideTransaction) {
+        this.stores = stores;
+        this.outsideTransaction = outsideTransaction;
+        this.withoutTenants = new Scope(Optional.empty(), stores.defaultStore());
+    }
+
+    /**
+     * The thread's scope. A tenant's store is checked first if it never was, which a rollback of the caller must not undo.
+     *
+     * @param action begins the message if there is no tenant, as in "The event x was fired"
+     * @throws OutboxException whatever goes wrong, also in the application's bean
+     */
+    public Scope get(Supplier<String> action) {
+        Tenants bean = stores.tenants().orElse(null);
+        if (bean == null) {
+            return withoutTenants;
+        }
+        try {
+            String tenant = bean.current()
+                    .orElseThrow(() -> new OutboxMessageException(action.get() + " without a tenant: Tenants.current()"
+                            + " is empty on this thread. Enter the tenant before the transaction begins, for example"
+                            + " with Tenants.runAs()."));
+            TenantNames.whyInvalid(tenant).ifPresent(reason -> {
+                throw new OutboxMessageException(action.get() + " by a tenant with an invalid name: " + reason
+                        + ". Correct what Tenants.current() returns.");
+            });
+            JdbcStore store = stores.of(tenant);
+            if (!store.isPrepared()) {
+                outsideTransaction.accept(store::prepare);
+            }
+            return new Scope(Optional.of(tenant), store);
+        } catch (OutboxException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new OutboxConfigurationException(
+                    action.get() + ", but the tenant or its store could not be determined. See the cause.", e);
+        }
+    }
+
+    /** Probes the current tenant's store, or the default store if the thread has no tenant. May block. */
+    public boolean isAvailable() {
+        try {
+            return stores.tenants()
+                    .flatMap(Tenants::current)
+                    .map(stores::of)
+                    .orElse(stores.defaultStore())
+                    .isAvailable();
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+}
