@@ -56,22 +56,19 @@ public final class JsonbPayloadReader {
             throw e;
         }
         ReadPlan plan = plan(type);
-        if (plan.truncatable.filter(suspects -> suspects.matcher(json).find()).isPresent()) {
+        if (TruncationSearch.isNeeded(json, plan.safeDigits)) {
             new TruncationSearch().walk(json, type);
         }
         Map<String, Class<?>> doubtful = plan.doubtful;
         if (event != null && !doubtful.isEmpty()) {
             // Only the values tell a lost property from a constant, or from one that a constructor derives.
             Object received = plain.fromJson(json, Object.class);
-            RoundTrip.lost(received, rewrite(event), doubtful.keySet()).ifPresent(name -> {
+            Object rewritten = plain.fromJson(writer.toJson(event), Object.class);
+            RoundTrip.lost(received, rewritten, doubtful.keySet()).ifPresent(name -> {
                 throw new LostStateException(requireNonNull(doubtful.get(name)), name, "@JsonbCreator");
             });
         }
         return event;
-    }
-
-    private Object rewrite(Object event) {
-        return plain.fromJson(writer.toJson(event), Object.class);
     }
 
     private Object bind(String json, Type type) {

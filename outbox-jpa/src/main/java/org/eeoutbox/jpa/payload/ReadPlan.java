@@ -16,10 +16,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +36,8 @@ final class ReadPlan {
     /** The properties with time zones as map keys, which JSON-B writes by their {@code toString()}. */
     final List<String> zoneKeys = new ArrayList<>();
 
-    /** Matches the payloads that need a {@link TruncationSearch}. Empty if no property can hold an int or a long. */
-    final Optional<Pattern> truncatable;
-
-    private final Map<String, Integer> safeDigits = new HashMap<>();
+    /** The properties that can hold an int or a long, for {@link TruncationSearch#isNeeded}. */
+    final Map<String, Integer> safeDigits = new HashMap<>();
 
     private record Visit(Type type, boolean mapped) {}
 
@@ -49,7 +45,6 @@ final class ReadPlan {
 
     ReadPlan(Type type) {
         visit(type, type.getTypeName());
-        truncatable = safeDigits.isEmpty() ? Optional.empty() : Optional.of(TruncationSearch.suspects(safeDigits));
     }
 
     /** The origin is null for the bound of a type variable, and for what the application's own serializer writes. */
@@ -130,7 +125,8 @@ final class ReadPlan {
     }
 
     private void visitProperty(Property property, Type type, @Nullable String origin) {
-        safeDigits(type).forEach(digits -> safeDigits.merge(Mutators.writtenName(property), digits, Math::min));
+        safeDigits(type)
+                .forEach(digits -> safeDigits.merge('"' + Mutators.writtenName(property) + '"', digits, Math::min));
         visit(type, origin);
     }
 

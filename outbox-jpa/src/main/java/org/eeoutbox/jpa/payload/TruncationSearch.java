@@ -1,7 +1,5 @@
 package org.eeoutbox.jpa.payload;
 
-import static java.util.stream.Collectors.joining;
-
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonValue;
 import java.lang.reflect.Type;
@@ -22,22 +20,31 @@ final class TruncationSearch extends PayloadWalk {
     private static final Set<Type> INTS = Set.of(int.class, Integer.class, OptionalInt.class);
     private static final Set<Type> LONGS = Set.of(long.class, Long.class, OptionalLong.class);
 
+    /** What follows a name, unless that is null. The group has the digits of an integer. */
+    private static final Pattern VALUE = Pattern.compile("\\s*:\\s*+(?!null)(?:-?(\\d++)(?![.eE]))?");
+
     /** How many digits always fit into a type. Empty if Yasson does not truncate it. */
     static Optional<Integer> safeDigits(Type type) {
         return INTS.contains(type) ? Optional.of(9) : LONGS.contains(type) ? Optional.of(18) : Optional.empty();
     }
 
     /**
-     * Finds a property whose value is neither null nor an integer that is sure to fit. The walk costs about as much as
+     * Whether a property's value is neither null nor an integer that is sure to fit. The walk costs about as much as
      * reading the payload, and this spares it for the others.
      *
-     * @param digits by JSON name, see {@link #safeDigits}
+     * @param digits by JSON name in quotes, see {@link #safeDigits}
      */
-    static Pattern suspects(Map<String, Integer> digits) {
-        return Pattern.compile(digits.entrySet().stream()
-                .map(each -> Pattern.quote(each.getKey()) + "\"\\s*:\\s*+(?!null|-?\\d{1," + each.getValue()
-                        + "}+(?![\\d.eE]))")
-                .collect(joining("|", "\"(?:", ")")));
+    static boolean isNeeded(String json, Map<String, Integer> digits) {
+        for (Map.Entry<String, Integer> safe : digits.entrySet()) {
+            String name = safe.getKey();
+            for (int at = json.indexOf(name); at >= 0; at = json.indexOf(name, at + 1)) {
+                var value = VALUE.matcher(json).region(at + name.length(), json.length());
+                if (value.lookingAt() && (value.start(1) < 0 || value.end(1) - value.start(1) > safe.getValue())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Override
