@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,13 +29,15 @@ import picocli.CommandLine.Option;
 @NullMarked
 final class Consumers implements Callable<Integer> {
 
-    private static final String MODULITH = "modulith-listener";
+    static final String MODULITH = "modulith-listener";
+
+    private static final String QUICKSTART = "quickstart";
 
     @Option(names = "--rounds")
     private int rounds = 3;
 
     @Option(names = "--tables", split = ",")
-    private List<String> tables = List.of(Target.EVERY, "kafka", "heap", "connectors", "quickstart");
+    private List<String> tables = List.of(Target.EVERY, FirstMinute.TABLE, "kafka", "heap", "connectors", QUICKSTART);
 
     @Option(names = "--jvm")
     private List<String> jvm = new ArrayList<>();
@@ -45,6 +48,13 @@ final class Consumers implements Callable<Integer> {
 
     @Option(names = "--warm-up")
     private Duration warmUp = Duration.ofSeconds(75);
+
+    @Option(names = "--first-minute")
+    private Duration firstMinute = Duration.ofMinutes(1);
+
+    /** The same application with another version's libraries. */
+    @Option(names = "--baseline")
+    private @Nullable Path baselineWar;
 
     @Option(names = "--benchmarks")
     private Path benchmarks = Path.of("benchmarks");
@@ -64,14 +74,20 @@ final class Consumers implements Callable<Integer> {
             if (!lab.missing().isEmpty()) {
                 return 1;
             }
-            if (!tables.stream().allMatch("quickstart"::equals)) {
-                try (PayaraOutbox server = lab.configured("outbox", configuration(lab));
+            Map<String, String> configuration = configuration(lab);
+            if (tables.contains(FirstMinute.TABLE)) {
+                System.out.println(new FirstMinute(lab, configuration, backlog(), firstMinute).measure(rounds));
+            }
+            if (!List.of(FirstMinute.TABLE, QUICKSTART).containsAll(tables)) {
+                try (PayaraOutbox server = lab.configured("outbox", configuration);
+                        PayaraOutbox baseline =
+                                baselineWar == null ? null : lab.server("baseline", baselineWar, configuration);
                         Producer<String, String> producer = KafkaFeed.producer(lab.kafka())) {
                     server.awaitReady();
-                    measure(lab, server, producer);
+                    measure(lab, server, baseline, producer);
                 }
             }
-            if (tables.contains("quickstart")) {
+            if (tables.contains(QUICKSTART)) {
                 Run.say("Deploying the quickstart");
                 System.out.println(new KafkaQuickstart(lab).measure(rounds));
             }
@@ -116,17 +132,22 @@ final class Consumers implements Callable<Integer> {
         return configuration;
     }
 
-    private void measure(Lab lab, PayaraOutbox server, Producer<String, String> producer)
+    private void measure(
+            Lab lab, PayaraOutbox server, @Nullable PayaraOutbox baseline, Producer<String, String> producer)
             throws SQLException, InterruptedException, IOException {
         Database database = server.database();
         Effects effects = new Effects(database);
         Map<Variant, MeasuredConsumer> variants = variants(server, producer, effects);
+        if (baseline != null) {
+            baseline.awaitReady();
+            variants.put(Variant.BASELINE, MeasuredConsumer.local(baseline, Variant.BASELINE));
+        }
         var serial =
                 new MeasuredConsumer("concurrency 1", server, new KafkaFeed(producer, "serial", database), effects);
         var concurrent = new MeasuredConsumer(
                 "concurrency " + KAFKA_THREADS, server, new KafkaFeed(producer, "concurrent", database), effects);
         var fast = new MeasuredConsumer("EE Outbox, Kafka", server, new KafkaFeed(producer, "fast", database), effects);
-        if (!Target.selectedBy(tables).isEmpty()) {
+        if (!selected().isEmpty()) {
             targets(lab, variants, new EffectLatency(server, effects));
         }
         if (tables.contains("kafka")) {
@@ -164,7 +185,7 @@ final class Consumers implements Callable<Integer> {
     private static Map<Variant, MeasuredConsumer> variants(
             PayaraOutbox server, Producer<String, String> producer, Effects effects) {
         Map<Variant, MeasuredConsumer> consumers = new EnumMap<>(Variant.class);
-        for (Variant variant : EnumSet.complementOf(EnumSet.of(Variant.MODULITH))) {
+        for (Variant variant : EnumSet.complementOf(EnumSet.of(Variant.MODULITH, Variant.BASELINE))) {
             Feed feed = variant.readsKafka()
                     ? new KafkaFeed(producer, variant.channel(), server.database())
                     : new LocalFeed(server, effects, variant);
@@ -177,20 +198,29 @@ final class Consumers implements Callable<Integer> {
             throws SQLException, InterruptedException {
         if (needs(Variant.MODULITH)) {
             Contender peer = lab.contenders().keySet().iterator().next();
-            Effects effects = new Effects(peer.database());
-            consumers.put(
-                    Variant.MODULITH,
-                    new MeasuredConsumer(Variant.MODULITH.row(), peer, Feed.modulith(peer, effects), effects));
+            consumers.put(Variant.MODULITH, MeasuredConsumer.modulith(peer));
         }
-        TargetRun run = new TargetRun(Target.selectedBy(tables), consumers, new Work(5 * aggregates, aggregates));
+        TargetRun run = new TargetRun(selected(), consumers, backlog());
         run.warmUp(warmUp);
         run.measureRates(rounds, lab.broker());
         run.measureLatencies(rounds, latency);
         run.printRatios();
     }
 
+    private Work backlog() {
+        return new Work(5 * aggregates, aggregates);
+    }
+
+    private List<Target> selected() {
+        List<Target> targets = new ArrayList<>(Target.selectedBy(tables));
+        if (baselineWar != null) {
+            targets.add(Target.CPU);
+        }
+        return targets;
+    }
+
     private boolean needs(Variant variant) {
-        return Target.variants(Target.selectedBy(tables)).contains(variant);
+        return Target.variants(selected()).contains(variant);
     }
 
     private void kafka(Lab lab, MeasuredConsumer concurrent, MeasuredConsumer serial, MeasuredConsumer fast)

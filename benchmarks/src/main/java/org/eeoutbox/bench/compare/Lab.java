@@ -3,6 +3,7 @@ package org.eeoutbox.bench.compare;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -169,15 +170,26 @@ final class Lab implements AutoCloseable {
 
     /** A server of its own with an application, starting; the caller's to close. */
     PayaraOutbox server(String name, Path war) throws SQLException {
+        return server(name, war, Map.of());
+    }
+
+    /** The same with other settings. */
+    PayaraOutbox server(String name, Path war, Map<String, String> configuration) throws SQLException {
         Site other = new Site(site.directory(), war, site.adapter(), site.peers(), site.jvm());
         return new PayaraOutbox(
-                name, Map.of(), false, Database.create(postgres, name).withOutbox(), other, broker);
+                name, configuration, false, Database.create(postgres, name).withOutbox(), other, broker);
+    }
+
+    /** A new JVM of a peer, with its own database and a folder of that name, starting; the caller's to close. */
+    Peer peer(String name, String database) throws SQLException, IOException {
+        Path directory = Files.createDirectories(site.directory().resolve(database));
+        Site other = new Site(directory, site.war(), site.adapter(), site.peers(), site.jvm());
+        return new Peer(name, Database.create(postgres, database), other, broker);
     }
 
     /** A server with other settings and its own database, starting; the caller's to close. */
     PayaraOutbox configured(String name, Map<String, String> configuration) throws SQLException {
-        return new PayaraOutbox(
-                name, configuration, false, Database.create(postgres, name).withOutbox(), site, broker);
+        return server(name, site.war(), configuration);
     }
 
     /** Creates the topic of such a server; the caller's to close. */

@@ -22,6 +22,17 @@ record MeasuredConsumer(String name, Contender process, Feed feed, Effects effec
     /** The heap is sampled when these percentages of the backlog have taken effect. */
     private static final int[] HEAP_SAMPLES = {10, 50, 90};
 
+    /** A local channel that is the only one measured in its server. */
+    static MeasuredConsumer local(PayaraOutbox server, Variant variant) throws SQLException {
+        Effects effects = new Effects(server.database());
+        return new MeasuredConsumer(variant.row(), server, new LocalFeed(server, effects, variant), effects);
+    }
+
+    static MeasuredConsumer modulith(Contender peer) throws SQLException {
+        Effects effects = new Effects(peer.database());
+        return new MeasuredConsumer(Variant.MODULITH.row(), peer, Feed.modulith(peer, effects), effects);
+    }
+
     /** Drains backlogs until the time is up, and at least one. */
     void warmUp(Work work, Duration time) throws SQLException, InterruptedException {
         long deadline = System.nanoTime() + time.toNanos();

@@ -16,8 +16,11 @@ final class Processors {
 
     private static final String COLUMN = "%s, µs/event";
 
+    /** The column of the JVM that delivers, with its compiler and garbage collector. */
+    static final String RELAY = COLUMN.formatted("relay");
+
     /** The columns that a relay's design determines; the broker gets the same events from every contender. */
-    static final List<String> DATABASE_AND_RELAY = List.of(COLUMN.formatted("database"), COLUMN.formatted("relay"));
+    static final List<String> DATABASE_AND_RELAY = List.of(COLUMN.formatted("database"), RELAY);
 
     /** Where proc(5) has utime, stime, cutime and cstime, counted from the field behind the name. */
     private static final int FIRST_TIME = 11;

@@ -97,7 +97,8 @@ final class Table {
                 .toList();
     }
 
-    private List<Double> cell(String row, String column) {
+    /** One figure for each round. */
+    List<Double> cell(String row, String column) {
         return rows.getOrDefault(row, Map.of()).getOrDefault(column, List.of());
     }
 

@@ -1,5 +1,6 @@
 package org.eeoutbox.bench.compare;
 
+import static org.eeoutbox.bench.compare.Variant.BASELINE;
 import static org.eeoutbox.bench.compare.Variant.BATCHED;
 import static org.eeoutbox.bench.compare.Variant.FAILING;
 import static org.eeoutbox.bench.compare.Variant.FAILING_BATCHED;
@@ -23,20 +24,31 @@ import org.jspecify.annotations.NullMarked;
  * @param label its row
  * @param subject the numerator
  * @param baseline the denominator
- * @param bound the least ratio of throughput, or the greatest of latency
+ * @param bound the least ratio of throughput, or the greatest of latency or CPU time
  * @param tables the names that select it, if {@code --tables} has all of them
  */
 @NullMarked
 record Target(String label, Variant subject, Variant baseline, double bound, List<String> tables) {
 
-    /** The name in {@code --tables} that selects every target. */
+    /** The name in {@code --tables} that selects every target of the warm server, apart from {@link #CPU}. */
     static final String EVERY = "targets";
+
+    /** The start of a Markdown table of ratios. */
+    static final String HEADING = "| ratio | measured | target | result |\n|---|---|---|---|";
+
+    /** Measured by {@link FirstMinute}. */
+    static final Target FIRST_MINUTE = new Target(
+            "local delivery / Spring Modulith, in the first minute", LOCAL, MODULITH, 2.2, List.of(FirstMinute.TABLE));
+
+    /** Selected by {@code --baseline}. */
+    static final Target CPU =
+            new Target("the server's CPU per local event / the baseline's", LOCAL, BASELINE, 0.9, List.of());
 
     private static final String LATENCY = "latency";
 
     private static final List<Target> ALL = List.of(
-            new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 2.1, List.of("local")),
-            new Target("the same with `batch-size=50`", BATCHED, MODULITH, 6, List.of("local", "batches")),
+            new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 3, List.of("local")),
+            new Target("the same with `batch-size=50`", BATCHED, MODULITH, 8, List.of("local", "batches")),
             new Target("`batch-size=50` / 1, local", BATCHED, LOCAL, 3, List.of("batches")),
             new Target("`batch-size=50` / 1, from Kafka", KAFKA_BATCHED, KAFKA, 3, List.of("kafka-batches")),
             new Target("`on-failure=park` / default", QUARANTINING, LOCAL, 0.95, List.of("quarantine")),
@@ -62,10 +74,24 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
         return tables.contains(LATENCY);
     }
 
+    /** The column whose figures it compares. */
+    String column() {
+        if (equals(CPU)) {
+            return Processors.RELAY;
+        }
+        return isLatency() ? EffectLatency.P50 : Drain.RATE;
+    }
+
+    /** Its line of a Markdown table, from the rounds of both its variants. */
+    String markdown(Table table) {
+        return markdown(table.ratios(subject.row(), baseline.row(), List.of(column())));
+    }
+
     /** A line of a Markdown table. The median of the rounds' ratios decides whether the target is met. */
     String markdown(List<Double> ratios) {
         double median = Spread.median(ratios);
-        boolean met = isLatency() ? median <= bound : median >= bound;
+        boolean atLeast = column().equals(Drain.RATE);
+        boolean met = atLeast ? median >= bound : median <= bound;
         return String.format(
                 Locale.ROOT,
                 "| %s | %.2f (%.2f–%.2f) | %s %s | %s |",
@@ -73,7 +99,7 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
                 median,
                 Collections.min(ratios),
                 Collections.max(ratios),
-                isLatency() ? "at most" : "at least",
+                atLeast ? "at least" : "at most",
                 BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString(),
                 met ? "met" : "missed");
     }

@@ -32,7 +32,7 @@ final class TargetRun {
                 "consumer");
     }
 
-    /** Gives each JVM this time. The variants of EE Outbox share most of their code, so they take turns. */
+    /** Gives each JVM this time. The variants of EE Outbox share most of their code, so they take turns, also with the baseline. */
     void warmUp(Duration time) throws SQLException, InterruptedException {
         Run.say("Warming up the consumers");
         List<MeasuredConsumer> own = new ArrayList<>();
@@ -43,7 +43,8 @@ final class TargetRun {
                 own.add(consumer(variant));
             }
         }
-        long deadline = System.nanoTime() + time.toNanos();
+        int servers = targets.contains(Target.CPU) ? 2 : 1;
+        long deadline = System.nanoTime() + servers * time.toNanos();
         do {
             for (MeasuredConsumer each : own) {
                 each.warmUp(work, Duration.ZERO);
@@ -81,12 +82,9 @@ final class TargetRun {
     }
 
     void printRatios() {
-        System.out.println("Ratios within this run\n\n| ratio | measured | target | result |\n|---|---|---|---|");
+        System.out.println("Ratios within this run\n\n" + Target.HEADING);
         for (Target target : targets) {
-            Table table = target.isLatency() ? latencies : rates;
-            String column = target.isLatency() ? EffectLatency.P50 : Drain.RATE;
-            System.out.println(target.markdown(
-                    table.ratios(target.subject().row(), target.baseline().row(), List.of(column))));
+            System.out.println(target.markdown(target.isLatency() ? latencies : rates));
         }
         System.out.println();
     }

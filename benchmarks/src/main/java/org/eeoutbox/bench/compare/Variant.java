@@ -5,12 +5,16 @@ import java.util.Map;
 import org.eeoutbox.lab.KafkaBroker;
 import org.jspecify.annotations.NullMarked;
 
-/** A consumer that {@link Target}s compare. Those of EE Outbox share one server, and have a channel each. */
+/**
+ * A consumer that {@link Target}s compare. Those of EE Outbox share one server, and have a channel each. The baseline is another
+ * version of it in a second server.
+ */
 @NullMarked
 enum Variant {
     // In the order of measurement, so that what is compared is close in time.
     MODULITH("Spring Modulith", ""),
     LOCAL("EE Outbox, local", "outbox"),
+    BASELINE("the baseline, local", "outbox"),
     QUARANTINING("local, `on-failure=park`", "quarantining"),
     BATCHED("local, `batch-size=50`", "batched"),
     FAILING("local, 1% failing", "failing"),
@@ -45,7 +49,7 @@ enum Variant {
     }
 
     boolean isLocalChannel() {
-        return this != MODULITH && !readsKafka();
+        return this != MODULITH && this != BASELINE && !readsKafka();
     }
 
     boolean hasFailures() {

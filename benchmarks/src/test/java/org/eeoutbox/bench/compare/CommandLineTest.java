@@ -78,6 +78,17 @@ class CommandLineTest {
         assertThat(refusal("ordinary", "--tables", "liberty")).contains("payara,wildfly", "'liberty'");
     }
 
+    @Test
+    void aBaselineOfConsumersNeedsItsApplicationAndTheSameWork(@TempDir Path directory) throws Exception {
+        String baseline = directory.toString();
+        assertThat(refusal("consumers", "--baseline", baseline)).contains("benchmarks/app", "'" + baseline + "'");
+
+        Path target = Files.createDirectories(directory.resolve("benchmarks/app/target"));
+        Files.createFile(target.resolve("bench-consumers.war"));
+        assertThat(refusal("consumers", "--baseline", baseline, "--tables", "local,batches"))
+                .contains("needs --tables local");
+    }
+
     private static String refusal(String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("../bin/bench"), Arrays.stream(arguments))
                 .toList());

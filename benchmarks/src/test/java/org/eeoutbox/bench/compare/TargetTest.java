@@ -2,6 +2,7 @@ package org.eeoutbox.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,8 +11,8 @@ class TargetTest {
     @Test
     void onlyTheConsumersOfTheSelectedRatiosAreMeasured() {
         assertThat(variants("batches")).containsExactly(Variant.LOCAL, Variant.BATCHED);
-        assertThat(variants("heap", "kafka")).isEmpty();
-        assertThat(variants("targets")).containsExactly(Variant.values());
+        assertThat(variants("heap", "kafka", "first-minute")).isEmpty();
+        assertThat(variants("targets")).containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Variant.BASELINE)));
     }
 
     @Test
@@ -31,6 +32,18 @@ class TargetTest {
     void theMedianOfLatencyMustNotExceedItsTarget() {
         assertThat(only("latency").markdown(List.of(1.2))).endsWith("| at most 1.1 | missed |");
         assertThat(only("latency").markdown(List.of(0.9))).endsWith("| met |");
+    }
+
+    @Test
+    void theBaselineIsComparedByCpuTimeAndTheFirstMinuteByThroughput() {
+        Table table = new Table("", "");
+        table.add(Variant.LOCAL.row(), Drain.RATE, 1_000);
+        table.add(Variant.LOCAL.row(), Processors.RELAY, 400);
+        table.add(Variant.BASELINE.row(), Processors.RELAY, 500);
+        table.add(Variant.MODULITH.row(), Drain.RATE, 500);
+
+        assertThat(Target.CPU.markdown(table)).endsWith("| 0.80 (0.80–0.80) | at most 0.9 | met |");
+        assertThat(Target.FIRST_MINUTE.markdown(table)).endsWith("| 2.00 (2.00–2.00) | at least 2.2 | missed |");
     }
 
     private static List<Variant> variants(String... tables) {
