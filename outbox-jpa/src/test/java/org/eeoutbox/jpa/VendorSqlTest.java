@@ -47,7 +47,7 @@ class VendorSqlTest {
             vendorSql(Files.readString(file)).forEach(text -> found.add(ROOT.relativize(file) + ": " + text));
         }
 
-        assertThat(shared).contains(ROOT.resolve("store/Transitions.java"));
+        assertThat(shared).contains(ROOT.resolve("store/state/Transitions.java"));
         assertThat(found).as("SQL that belongs into Syntax or a dialect").isEmpty();
     }
 

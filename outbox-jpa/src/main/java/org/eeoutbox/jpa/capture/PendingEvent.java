@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.ShardHash;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.spi.ShardId;
 
 /** An event that was fired and is not written yet; its payload is final, its sequence is not known. */

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.provider.TransactionSql;
-import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 

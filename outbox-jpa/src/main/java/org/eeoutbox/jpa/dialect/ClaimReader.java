@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -74,15 +74,17 @@ public class ClaimReader {
 
     /** The shards that have work, by one statement. {@link #SCHEDULED} is among them if it has due events. */
     public List<ShardId> pending(Sql sql, Set<String> channels) throws SQLException {
-        Where ofShards = Where.in("s.channel", channels);
-        Where ofChannels = Where.in("c.channel", channels);
+        Fragment shards = Fragment.of(
+                        "SELECT s.channel, s.shard FROM outbox_shard s JOIN outbox_channel c ON c.channel = s.channel")
+                .where(Fragment.in("s.channel", channels))
+                .and(ACTIVE)
+                .and("(" + anyRow(Index.EVENTS, OF_SHARD) + " OR " + hasDue() + ")");
+        Fragment scheduled = Fragment.of("SELECT c.channel, " + SCHEDULED + " FROM outbox_channel c")
+                .where(Fragment.in("c.channel", channels))
+                .and(ACTIVE)
+                .and(hasDueScheduled());
         return sql.list(
-                row -> new ShardId(row.getString(1), row.getInt(2)),
-                "SELECT s.channel, s.shard FROM outbox_shard s JOIN outbox_channel c ON c.channel = s.channel"
-                        + ofShards.text() + " AND " + ACTIVE + " AND (" + anyRow(Index.EVENTS, OF_SHARD) + " OR "
-                        + hasDue() + ") UNION ALL SELECT c.channel, " + SCHEDULED + " FROM outbox_channel c"
-                        + ofChannels.text() + " AND " + ACTIVE + " AND " + hasDueScheduled(),
-                Stream.concat(channels.stream(), channels.stream()).toArray());
+                row -> new ShardId(row.getString(1), row.getInt(2)), Fragment.unionAll(List.of(shards, scheduled)));
     }
 
     /** A condition for a waiting event that is due in shard {@code s}. */
@@ -127,7 +129,7 @@ public class ClaimReader {
 
     /** Like {@link #due}, but passes over the events that meet a condition. */
     public <T extends Claimed> List<T> dueExcept(
-            Sql sql, ShardId shard, Where excluded, int rows, long bytes, Sql.Mapper<T> mapper) throws SQLException {
+            Sql sql, ShardId shard, Fragment excluded, int rows, long bytes, Sql.Mapper<T> mapper) throws SQLException {
         Source due = Source.DUE;
         String condition = due.condition() + " AND NOT (" + excluded.text() + ")";
         return sql.list(
@@ -144,16 +146,15 @@ public class ClaimReader {
      * @param columns further columns of the row {@code e}, each after a comma
      */
     public <T extends Claimed> Page<T> events(
-            Sql sql, Lock lock, int rows, long bytes, Where columns, Sql.Mapper<T> mapper) throws SQLException {
-        Where query = eventsFrom(lock.shard(), 0, rows, bytes, columns);
-        List<T> found = sql.list(mapper, query.text(), query.parameters());
+            Sql sql, Lock lock, int rows, long bytes, Fragment columns, Sql.Mapper<T> mapper) throws SQLException {
+        List<T> found = sql.list(mapper, eventsFrom(lock.shard(), 0, rows, bytes, columns));
         return new Page<>(found, found.size() == rows);
     }
 
     /** The query of {@link #events}, from a position on. */
-    protected final Where eventsFrom(ShardId shard, long position, int rows, long bytes, Where columns) {
+    protected final Fragment eventsFrom(ShardId shard, long position, int rows, long bytes, Fragment columns) {
         Source events = Source.EVENTS;
-        return new Where(
+        return new Fragment(
                 query(new Source(events.table(), events.condition(), events.order(), events.extra() + columns.text())),
                 Stream.concat(
                                 columns.values().stream(),

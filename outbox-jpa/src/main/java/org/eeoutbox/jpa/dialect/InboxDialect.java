@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.AggregateClause;
 
 /** What the inbox does in the consumer's transaction. */
 public interface InboxDialect {
@@ -17,8 +18,7 @@ public interface InboxDialect {
     record SequenceKey(String consumer, String source, String type, String id) {
 
         public static final String COLUMNS = "consumer, source, aggregatetype, aggregateid";
-        public static final String WHERE =
-                " WHERE consumer = ? AND source = ? AND aggregatetype = ? AND aggregateid = ?";
+        public static final String WHERE = " WHERE consumer = ? AND source = ? AND " + AggregateClause.TYPE_AND_ID;
 
         /** The key's four parameters, followed by others. */
         public Object[] parameters(Object... more) {

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.ShardId;
 
@@ -58,29 +58,29 @@ public interface RelayDialect {
     default void makeDurable(Sql sql) throws SQLException {}
 
     /** Selects rows of an event table by id. */
-    default Where byIds(Sql sql, List<OutboxEvent> events) throws SQLException {
-        return Where.in("id", events.stream().map(OutboxEvent::id).toList());
+    default Fragment byIds(Sql sql, List<OutboxEvent> events) throws SQLException {
+        return Fragment.in("id", events.stream().map(OutboxEvent::id).toList());
     }
 
     /** Selects rows of one shard of outbox_event in the cheapest way. */
-    default Where inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {
+    default Fragment inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {
         return byIds(sql, events);
     }
 
     /** Deletes rows by their keys without waiting for locks on other rows. */
-    default int delete(Sql sql, String table, Where where) throws SQLException {
-        return sql.update("DELETE FROM " + table + where.text(), where.parameters());
+    default int delete(Sql sql, String table, Fragment condition) throws SQLException {
+        return sql.update(Fragment.of("DELETE FROM " + table).where(condition));
     }
 
     /** Like {@link #delete}, for a range of the named index. */
-    default int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
-        return delete(sql, table, where);
+    default int deleteRange(Sql sql, String table, String index, Fragment condition) throws SQLException {
+        return delete(sql, table, condition);
     }
 
     /** Moves rows to outbox_published and returns their number; {@code columns} selects {@link EventColumns#ALL}. */
-    default int moveToHistory(Sql sql, String table, String columns, Where where) throws SQLException {
-        sql.update(intoHistory(columns) + table + where.text(), where.parameters());
-        return delete(sql, table, where);
+    default int moveToHistory(Sql sql, String table, String columns, Fragment condition) throws SQLException {
+        sql.update(Fragment.of(intoHistory(columns) + table).where(condition));
+        return delete(sql, table, condition);
     }
 
     /** Whether {@link #moveToHistory} is a single statement. If not, its caller must hold the shard's lock. */

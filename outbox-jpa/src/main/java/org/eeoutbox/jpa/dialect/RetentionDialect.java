@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.Mutex;
 
 /** How one database removes rows that are no longer needed. */
@@ -75,7 +75,7 @@ public interface RetentionDialect {
     }
 
     /** The rows of outbox_aggregate after a key, in a form that the database reads as a range of the primary key. */
-    default Where countersAfter(String channel, String type, String id) {
-        return Where.of("(channel, aggregatetype, aggregateid) > (?, ?, ?)", channel, type, id);
+    default Fragment countersAfter(String channel, String type, String id) {
+        return Fragment.of("(channel, aggregatetype, aggregateid) > (?, ?, ?)", channel, type, id);
     }
 }

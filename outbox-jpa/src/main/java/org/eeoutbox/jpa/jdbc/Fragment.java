@@ -42,6 +42,10 @@ public record Fragment(String text, List<@Nullable Object> values) {
         return new Fragment(text.toString(), Collections.unmodifiableList(values));
     }
 
+    public static Fragment unionAll(List<Fragment> queries) {
+        return join(" UNION ALL ", queries);
+    }
+
     public boolean isEmpty() {
         return text.isEmpty();
     }

@@ -19,11 +19,18 @@ import org.eeoutbox.OutboxStoreException;
  */
 public record SqlRunner(DataSource pool, Supplier<SqlContext> context, Duration idleTimeout) {
 
+    /** How long a transaction outside a claim may idle while it holds locks. */
+    public static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
+
     private static final int ATTEMPTS = 10;
 
     /** Work on a connection whose database or tables are not known yet. */
     public interface ConnectionWork<T> {
         T on(Connection connection) throws SQLException;
+    }
+
+    public SqlRunner(DataSource pool, Supplier<SqlContext> context) {
+        this(pool, context, IDLE_TIMEOUT);
     }
 
     /** Runs work on a connection as the pool supplies it. */

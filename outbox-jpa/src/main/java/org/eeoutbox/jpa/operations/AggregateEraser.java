@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
-import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.operations;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eeoutbox.jpa.schema.SequenceFloor;
-import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;

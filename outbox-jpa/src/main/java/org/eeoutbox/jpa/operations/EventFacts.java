@@ -20,7 +20,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.SeenAction.Origin;
-import org.eeoutbox.jpa.store.SkippedCopies;
+import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
 import org.jspecify.annotations.NullMarked;

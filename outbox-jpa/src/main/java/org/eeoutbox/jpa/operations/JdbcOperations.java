@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.jpa.operations.Place.Row;
-import org.eeoutbox.jpa.store.StackTraces;
+import org.eeoutbox.jpa.store.state.StackTraces;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;

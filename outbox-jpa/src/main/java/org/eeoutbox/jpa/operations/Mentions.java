@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.StackTraces;
+import org.eeoutbox.jpa.store.state.StackTraces;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

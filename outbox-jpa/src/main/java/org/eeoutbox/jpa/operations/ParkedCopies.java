@@ -24,7 +24,7 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
 import org.eeoutbox.jpa.store.Headers;
-import org.eeoutbox.jpa.store.SkippedCopies;
+import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventInfo;

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.Place.Row;
-import org.eeoutbox.jpa.store.Transitions;
+import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;

@@ -9,8 +9,8 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.ScheduledEvents;
-import org.eeoutbox.jpa.store.Transitions;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
+import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.jpa.store.SkippedCopies;
+import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
-import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
-import org.eeoutbox.jpa.store.ConsumerTable;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -22,7 +22,7 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.UnpublishedEvents;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;

@@ -10,7 +10,7 @@ import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.Transitions;
+import org.eeoutbox.jpa.store.state.Transitions;
 
 /** Local transactions that are tried again if the database asks for it. */
 final class Transactions {

@@ -6,9 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
-import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.Schema;
@@ -33,8 +34,6 @@ final class CounterExpiry {
     private static final int PASSES_PER_PERIOD = 4;
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
     private static final String KEY = "channel, aggregatetype, aggregateid";
-    private static final String BY_KEY = " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ?";
-    private static final String UNCHANGED = BY_KEY + " AND last_sequence = ?";
 
     private record Counter(
             String channel,
@@ -45,14 +44,14 @@ final class CounterExpiry {
             @Nullable Instant idleSince) {
 
         static Counter of(Sql sql, ResultSet row) throws SQLException {
-            long sequence = row.getLong(4);
+            long sequence = row.getLong("last_sequence");
             return new Counter(
-                    row.getString(1),
-                    row.getString(2),
-                    row.getString(3),
+                    row.getString("channel"),
+                    row.getString("aggregatetype"),
+                    row.getString("aggregateid"),
                     sequence,
-                    row.getLong(5) == sequence,
-                    sql.instant(row, 6));
+                    row.getLong("idle_sequence") == sequence,
+                    sql.instant(row, "idle_since"));
         }
     }
 
@@ -112,22 +111,25 @@ final class CounterExpiry {
 
     private List<Counter> nextPage(Sql sql) throws SQLException {
         Syntax syntax = sql.syntax();
-        Where after = last == null
-                ? Where.of(syntax.asCondition(syntax.literal(true)))
+        Fragment after = last == null
+                ? Fragment.of(syntax.asCondition(syntax.literal(true)))
                 : schema.dialect().countersAfter(last.channel(), last.type(), last.id());
-        String query = "SELECT " + KEY + ", last_sequence, idle_sequence, idle_since FROM outbox_aggregate"
-                + after.text() + " ORDER BY " + KEY + syntax.limit(PAGE);
-        return sql.list(row -> Counter.of(sql, row), query, after.parameters());
+        String query = "SELECT " + KEY + ", last_sequence, idle_sequence, idle_since FROM outbox_aggregate";
+        return sql.list(
+                row -> Counter.of(sql, row),
+                Fragment.of(query).where(after).append(" ORDER BY " + KEY + syntax.limit(PAGE)));
     }
 
     /** Never waits for a counter: a locked one is in use, and waiting could deadlock with the application. */
     private static void markOrDelete(Sql sql, Counter counter) throws SQLException {
-        Object[] row = {counter.channel(), counter.type(), counter.id(), counter.sequence()};
-        if (sql.exists(sql.syntax().selectSkipLocked("outbox_aggregate" + UNCHANGED), row)) {
+        Fragment unchanged = AggregateClause.of(counter.channel(), counter.type(), counter.id())
+                .and("last_sequence = ?", counter.sequence());
+        if (sql.exists(
+                sql.syntax().selectSkipLocked("outbox_aggregate WHERE " + unchanged.text()), unchanged.parameters())) {
             String change = counter.marked()
                     ? "DELETE FROM outbox_aggregate"
                     : "UPDATE outbox_aggregate SET idle_sequence = last_sequence, idle_since = CURRENT_TIMESTAMP";
-            sql.update(change + UNCHANGED, row);
+            sql.update(Fragment.of(change).where(unchanged));
         }
     }
 
@@ -140,10 +142,13 @@ final class CounterExpiry {
         String query = "SELECT " + KEY + ", sequence FROM outbox_blocked b WHERE " + skipped
                 + noRowIn("outbox_aggregate") + noRowIn("outbox_waiting") + noRowIn("outbox_event")
                 + sql.syntax().limit(PAGE);
-        List<Object[]> markers = sql.list(
-                row -> new Object[] {row.getString(1), row.getString(2), row.getString(3), row.getLong(4)}, query);
-        for (Object[] marker : markers) {
-            sql.update("DELETE FROM outbox_blocked" + BY_KEY + " AND sequence = ? AND " + skipped, marker);
+        List<Fragment> markers = sql.list(
+                row -> AggregateClause.of(
+                                row.getString("channel"), row.getString("aggregatetype"), row.getString("aggregateid"))
+                        .and("sequence = ?", row.getLong("sequence")),
+                query);
+        for (Fragment marker : markers) {
+            sql.update(Fragment.of("DELETE FROM outbox_blocked").where(marker).and(skipped));
         }
         return markers.size() == PAGE;
     }

@@ -28,14 +28,14 @@ record OldRows(boolean audit, boolean inbox, boolean sequences) {
                 new OldRows(true, true, true),
                 sql -> sql.first(
                                 row -> new OldRows(
-                                        isBefore(sql, row, 1, auditBefore),
-                                        isBefore(sql, row, 2, inboxBefore),
+                                        isBefore(sql, row, "oldest_action", auditBefore),
+                                        isBefore(sql, row, "oldest_key", inboxBefore),
                                         hasOldSequences(sql, row, sequenceDays)),
                                 sql.syntax()
-                                        .selectValues("(SELECT MIN(at) FROM outbox_audit),"
-                                                + " (SELECT MIN(processed_at) FROM outbox_inbox),"
-                                                + " (SELECT MIN(seen_on) FROM outbox_inbox_sequence), "
-                                                + sql.syntax().today() + ", CURRENT_TIMESTAMP"))
+                                        .selectValues("(SELECT MIN(at) FROM outbox_audit) AS oldest_action,"
+                                                + " (SELECT MIN(processed_at) FROM outbox_inbox) AS oldest_key,"
+                                                + " (SELECT MIN(seen_on) FROM outbox_inbox_sequence) AS oldest_sequence, "
+                                                + sql.syntax().today() + " AS read_on, CURRENT_TIMESTAMP AS read_at"))
                         .orElseThrow());
     }
 
@@ -57,19 +57,19 @@ record OldRows(boolean audit, boolean inbox, boolean sequences) {
         }
     }
 
-    private static boolean isBefore(Sql sql, ResultSet row, int column, Instant limit) throws SQLException {
+    private static boolean isBefore(Sql sql, ResultSet row, String column, Instant limit) throws SQLException {
         Instant oldest = sql.instant(row, column);
         return oldest != null && oldest.isBefore(limit);
     }
 
     /** Some databases count the days in UTC, and others in the session's zone. */
     private static boolean hasOldSequences(Sql sql, ResultSet row, long days) throws SQLException {
-        Date oldest = row.getDate(3);
+        Date oldest = row.getDate("oldest_sequence");
         if (oldest == null) {
             return false;
         }
         LocalDate lastDay = oldest.toLocalDate().plusDays(days);
-        return lastDay.isBefore(row.getDate(4).toLocalDate())
-                || lastDay.isBefore(LocalDate.ofInstant(requireNonNull(sql.instant(row, 5)), ZoneOffset.UTC));
+        return lastDay.isBefore(row.getDate("read_on").toLocalDate())
+                || lastDay.isBefore(LocalDate.ofInstant(requireNonNull(sql.instant(row, "read_at")), ZoneOffset.UTC));
     }
 }

@@ -20,7 +20,7 @@ public final class ReadEvents implements ExternalReader {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
-    private final Transactions transactions;
+    private final MutexRunner transactions;
     private final Schema schema;
     private final Tables tables;
     private final ReaderSettings reader;
@@ -47,7 +47,7 @@ public final class ReadEvents implements ExternalReader {
      */
     public ReadEvents(
             DataSource dataSource, Schema schema, Tables tables, ReaderSettings reader, LongSupplier nanoClock) {
-        this.transactions = new Transactions(dataSource, schema, Mutex.CHANNELS);
+        this.transactions = new MutexRunner(dataSource, schema, Mutex.CHANNELS);
         this.schema = schema;
         this.tables = tables;
         this.reader = reader;

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.retention.RetentionRule.Kind;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 public final class Registration {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
 
     /** Two attempts outlast a frozen node's idle timeout. A node of an earlier release has none. */
     private static final int LOCK_TIMEOUT_SECONDS = 4;
@@ -166,11 +165,8 @@ public final class Registration {
 
     private void write(Sql.Work<Boolean> work) throws SQLException {
         if (dataSource.isPresent()) {
-            LocalTransaction.run(
-                    dataSource.get(),
-                    schema.context(),
-                    IDLE_TIMEOUT,
-                    sql -> work.in(sql.withTimeout(LOCK_TIMEOUT_SECONDS)));
+            new SqlRunner(dataSource.get(), schema::context)
+                    .commit(sql -> work.in(sql.withTimeout(LOCK_TIMEOUT_SECONDS)));
         }
     }
 

@@ -42,7 +42,7 @@ public final class Retention implements Housekeeping {
     /** A row is committed within this time of its published_at. */
     private static final Duration SETTLED = Duration.ofMinutes(5);
 
-    private final Transactions transactions;
+    private final MutexRunner transactions;
     private final Schema schema;
     private final Registration registration;
     private final Application application;
@@ -74,7 +74,7 @@ public final class Retention implements Housekeeping {
 
     /** The retention of an application; the data source is the relay's. */
     public Retention(DataSource dataSource, Schema schema, Registration registration, LongSupplier nanoClock) {
-        this.transactions = new Transactions(dataSource, schema, Mutex.RETENTION);
+        this.transactions = new MutexRunner(dataSource, schema, Mutex.RETENTION);
         this.schema = schema;
         this.registration = registration;
         this.application = registration.application();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.retention.RetentionRule.Kind;
+import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 public final class RuleTable {
 
     private static final String OF_APPLICATION = " WHERE consumer = '' AND source = ?";
-    private static final String BY_KEY = OF_APPLICATION + " AND aggregatetype = ? AND aggregateid = ?";
+    private static final String BY_KEY = OF_APPLICATION + " AND " + AggregateClause.TYPE_AND_ID;
 
     private static final LocalDate NEVER = LocalDate.of(9999, 1, 1);
     private static final LocalDate WITHDRAWN = LocalDate.of(2000, 1, 1);
@@ -43,10 +44,14 @@ public final class RuleTable {
         sql.forEach(
                 row -> {
                     for (Kind kind : Kind.values()) {
-                        if (kind.key().equals(row.getString(2))) {
-                            Instant seenAt = Instant.ofEpochMilli(row.getLong(5));
+                        if (kind.key().equals(row.getString("aggregatetype"))) {
+                            Instant seenAt = Instant.ofEpochMilli(row.getLong("sequence_before"));
                             rules.add(new RetentionRule(
-                                    row.getString(1), kind, row.getString(3), row.getLong(4), seenAt));
+                                    row.getString("source"),
+                                    kind,
+                                    row.getString("aggregateid"),
+                                    row.getLong("last_sequence"),
+                                    seenAt));
                         }
                     }
                 },

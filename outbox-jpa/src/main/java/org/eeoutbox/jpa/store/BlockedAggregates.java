@@ -2,14 +2,16 @@ package org.eeoutbox.jpa.store;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.Chunks;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 
@@ -18,12 +20,12 @@ import org.eeoutbox.spi.ShardId;
  * claims. If there are more, it looks up the aggregates of each claim, so that neither its memory nor the cost of a claim
  * grows with their number.
  */
-final class BlockedAggregates {
+public final class BlockedAggregates {
 
-    static final BlockedAggregates NONE = new BlockedAggregates(0, Map.of(), true);
+    public static final BlockedAggregates NONE = new BlockedAggregates(0, Map.of(), true);
 
     /** For a single look-up. */
-    static final BlockedAggregates UNREAD = new BlockedAggregates(0, Map.of(), false);
+    public static final BlockedAggregates UNREAD = new BlockedAggregates(0, Map.of(), false);
 
     static final int MAX_KEPT = 200;
 
@@ -37,18 +39,27 @@ final class BlockedAggregates {
     private final boolean complete;
 
     /** An aggregate as the columns name it, which an unreadable event does not. */
-    record Key(String type, String id) {
+    public record Key(String type, String id) {
 
-        static Key of(ResultSet row) throws SQLException {
+        public static Key of(ResultSet row) throws SQLException {
             return new Key(row.getString("aggregatetype"), row.getString("aggregateid"));
+        }
+
+        /** The condition for its rows in a channel. */
+        public Fragment in(String channel) {
+            return AggregateClause.of(channel, type, id);
         }
     }
 
     /** What an aggregate stands at, or has left out. */
-    record Block(boolean held, long sequence, long previousSequence) {
+    public record Block(boolean held, long sequence, long previousSequence) {
+
+        public static Block of(ResultSet row) throws SQLException {
+            return new Block(row.getBoolean("held"), row.getLong("sequence"), row.getLong("previous_sequence"));
+        }
 
         /** Whether it is an event that was left out, just before the one with this sequence. */
-        boolean isLeftOutBefore(OptionalLong next) {
+        public boolean isLeftOutBefore(OptionalLong next) {
             return !held && next.equals(OptionalLong.of(sequence + 1));
         }
     }
@@ -60,19 +71,19 @@ final class BlockedAggregates {
     }
 
     /** These rows, or those of the shard as it is now if it has changed since; its lock must be held. */
-    BlockedAggregates at(long numberNow, Sql sql, ShardId shard) throws SQLException {
+    public BlockedAggregates at(long numberNow, Sql sql, ShardId shard) throws SQLException {
         if (numberNow == number) {
             return this;
         }
         Map<Key, Block> found = new HashMap<>();
         String query = READ + " AND shard = ?" + sql.syntax().limit(MAX_KEPT + 1);
-        sql.forEach(row -> found.put(Key.of(row), block(row)), query, shard.channel(), shard.shard());
+        sql.forEach(row -> found.put(Key.of(row), Block.of(row)), query, shard.channel(), shard.shard());
         boolean few = found.size() <= MAX_KEPT;
         return new BlockedAggregates(numberNow, few ? found : Map.of(), few);
     }
 
     /** Tells pending events what stands before them. */
-    List<Row> applyTo(Sql sql, ShardId shard, List<Row> rows) throws SQLException {
+    public List<Row> applyTo(Sql sql, ShardId shard, List<Row> rows) throws SQLException {
         if (complete && blocks.isEmpty()) {
             return rows;
         }
@@ -86,7 +97,7 @@ final class BlockedAggregates {
     }
 
     /** The blocks of these aggregates, and perhaps of others. */
-    Map<Key, Block> among(Sql sql, ShardId shard, Stream<Key> aggregates) throws SQLException {
+    public Map<Key, Block> among(Sql sql, ShardId shard, Stream<Key> aggregates) throws SQLException {
         if (complete) {
             return blocks;
         }
@@ -94,25 +105,26 @@ final class BlockedAggregates {
         // The shard is compared here, so that the planner can only choose the primary key.
         Sql.RowHandler collect = row -> {
             if (row.getInt("shard") == shard.shard()) {
-                found.put(Key.of(row), block(row));
+                found.put(Key.of(row), Block.of(row));
             }
         };
-        Map<String, List<Key>> byType = aggregates.distinct().collect(Collectors.groupingBy(Key::type));
-        for (List<Key> keys : byType.values()) {
-            for (int from = 0; from < keys.size(); from += KEYS_PER_QUERY) {
-                List<Key> some = keys.subList(from, Math.min(keys.size(), from + KEYS_PER_QUERY));
-                List<Object> parameters =
-                        new ArrayList<>(List.of(shard.channel(), some.get(0).type()));
-                some.forEach(key -> parameters.add(key.id()));
-                String query =
-                        READ + " AND aggregatetype = ? AND aggregateid IN (" + Sql.repeat("?", some.size()) + ")";
-                sql.forEach(collect, query, parameters.toArray());
+        Map<String, List<String>> idsByType = aggregates
+                .distinct()
+                .collect(Collectors.groupingBy(Key::type, Collectors.mapping(Key::id, Collectors.toList())));
+        for (Map.Entry<String, List<String>> ofType : idsByType.entrySet()) {
+            Fragment query = Fragment.of(READ, shard.channel()).and("aggregatetype = ?", ofType.getKey());
+            for (List<String> ids : Chunks.of(ofType.getValue(), KEYS_PER_QUERY)) {
+                sql.forEach(collect, query.and(Fragment.in("aggregateid", ids)));
             }
         }
         return found;
     }
 
-    private static Block block(ResultSet row) throws SQLException {
-        return new Block(row.getBoolean(3), row.getLong(4), row.getLong(5));
+    /** Forgets the skipped events of a channel that no relay is working on. */
+    static void clearSkipped(Sql sql, String channel) throws SQLException {
+        sql.update(
+                "DELETE FROM outbox_blocked WHERE channel = ? AND held = "
+                        + sql.syntax().literal(false),
+                channel);
     }
 }

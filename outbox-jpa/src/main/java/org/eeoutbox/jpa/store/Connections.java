@@ -11,7 +11,7 @@ import javax.sql.DataSource;
  * So a thread that claims again and again may keep its connection between them, unless the pool has none to spare. Safe
  * for use by several threads unless it keeps one.
  */
-final class Connections {
+public final class Connections {
 
     /** Whoever gets a connection later than this has waited for others, or for a new one. */
     private static final long SCARCE_NANOS = 10_000_000;
@@ -31,7 +31,7 @@ final class Connections {
      * @param keeps whether it may keep one, for a single thread
      * @param clock nanoseconds
      */
-    Connections(DataSource pool, boolean keeps, LongSupplier clock) {
+    public Connections(DataSource pool, boolean keeps, LongSupplier clock) {
         this.pool = pool;
         this.keeps = keeps;
         this.clock = clock;
@@ -39,11 +39,11 @@ final class Connections {
     }
 
     /** The same pool, for a thread that may keep a connection. */
-    Connections forOneThread() {
+    public Connections forOneThread() {
         return new Connections(pool, true, clock);
     }
 
-    DataSource pool() {
+    public DataSource pool() {
         return pool;
     }
 
@@ -75,7 +75,7 @@ final class Connections {
     }
 
     /** Keeps nothing any more. */
-    void rest() {
+    public void rest() {
         Connection last = kept;
         kept = null;
         if (last != null) {

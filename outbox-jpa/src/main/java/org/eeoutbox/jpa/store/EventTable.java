@@ -11,8 +11,8 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
 import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -23,7 +23,7 @@ import org.eeoutbox.spi.ShardId;
 public final class EventTable {
 
     /** The newest format of rows that this release understands, apart from that of a request to reprocess. */
-    static final int FORMAT = 1;
+    public static final int FORMAT = 1;
 
     /**
      * A row as it was read.
@@ -35,9 +35,9 @@ public final class EventTable {
      * @param ahead whether it was claimed ahead of its turn, far from the head of its shard
      * @param after the event that precedes it in its aggregate and its claim; {@code null} if none does
      * @param stackTrace of the failure that is being settled; {@code null} if it has none
-     * @param queues what its statement has read about parked events; {@code null} if nothing
+     * @param queues what its statement has read about parked copies; {@code null} if nothing
      */
-    record Row(
+    public record Row(
             OutboxEvent event,
             Key aggregate,
             int attempts,
@@ -52,45 +52,46 @@ public final class EventTable {
             implements Claimed, ClaimedQueues {
 
         /** It has to wait for another event of its aggregate. */
-        boolean isHeld() {
+        public boolean isHeld() {
             return block != null && block.held();
         }
 
         /** The event before it was left out, so that outbox_blocked names its predecessor. */
-        boolean afterLeftOut() {
+        public boolean afterLeftOut() {
             return block != null && block.isLeftOutBefore(event.sequence());
         }
 
         /** outbox_blocked lists an earlier event as skipped, not necessarily the one just before. */
-        boolean followsSkip() {
+        public boolean followsSkip() {
             return block != null
                     && !block.held()
                     && block.sequence() < event.sequence().orElseThrow();
         }
 
         /** It is in outbox_event, and outbox_blocked has nothing on its aggregate. */
-        boolean isPlain() {
+        public boolean isPlain() {
             return reason == null && block == null;
         }
 
-        boolean isWaiting() {
+        public boolean isWaiting() {
             return reason != null;
         }
 
-        boolean isParked() {
+        /** It is in outbox_waiting, behind a failed event of its aggregate. */
+        public boolean isBehindBlock() {
             return Waiting.BLOCKED.equals(reason);
         }
 
-        boolean isDelayed() {
+        public boolean isDelayed() {
             return Waiting.DELAYED.equals(reason);
         }
 
-        boolean isResuming() {
+        public boolean isResuming() {
             return Waiting.RESUMING.equals(reason);
         }
 
         /** The same event after a move; without a reason, to outbox_event. */
-        Row withReason(String other) {
+        public Row withReason(String other) {
             return new Row(
                     event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace, queues);
         }
@@ -111,12 +112,12 @@ public final class EventTable {
                     named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace, queues);
         }
 
-        Row asAhead() {
+        public Row asAhead() {
             return new Row(
                     event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace, queues);
         }
 
-        Row following(UUID predecessor) {
+        public Row following(UUID predecessor) {
             return new Row(
                     event,
                     aggregate,
@@ -136,7 +137,7 @@ public final class EventTable {
             return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, trace, queues);
         }
 
-        Row with(ClaimedQueues read) {
+        public Row with(ClaimedQueues read) {
             return new Row(
                     event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, stackTrace, read);
         }
@@ -158,11 +159,11 @@ public final class EventTable {
         }
 
         /** A copy that is sent once more stands in nobody's way. */
-        boolean isOrdered() {
+        public boolean isOrdered() {
             return event.sequence().isPresent() && !isReplay();
         }
 
-        long bytes() {
+        public long bytes() {
             return event.message().payloadSize();
         }
     }
@@ -170,7 +171,7 @@ public final class EventTable {
     private EventTable() {}
 
     /** Selects rows of one table. Rows that lie far apart go by id, as a range of positions could span the backlog. */
-    static Where select(Sql sql, Dialect dialect, ShardId shard, List<Row> rows) throws SQLException {
+    public static Fragment select(Sql sql, Dialect dialect, ShardId shard, List<Row> rows) throws SQLException {
         List<OutboxEvent> events = rows.stream().map(Row::event).toList();
         return rows.stream().anyMatch(row -> row.isWaiting() || row.ahead())
                 ? dialect.byIds(sql, events)
@@ -178,7 +179,7 @@ public final class EventTable {
     }
 
     /** Whether two readings of a row have the same content. The due time is no part of it: a row loses that when it is tried. */
-    static boolean isSameContent(OutboxMessage one, OutboxMessage other) {
+    public static boolean isSameContent(OutboxMessage one, OutboxMessage other) {
         return withoutDueTime(one).equals(withoutDueTime(other));
     }
 

@@ -28,9 +28,11 @@ record Origin(Dialect dialect, TableNames names, String address, Made made) {
     }
 
     static Made made(Connection connection, Dialect dialect, TableNames names) throws SQLException {
-        String sql = "SELECT applied_at, " + dialect.place(names) + " FROM outbox_schema WHERE version = 1";
+        String sql = "SELECT applied_at, " + dialect.place(names) + " AS place FROM outbox_schema WHERE version = 1";
         return Sql.verbatim(connection)
-                .first(row -> new Made(dialect.instant(row, 1), row.getString(2)), dialect.text(names, sql))
+                .first(
+                        row -> new Made(dialect.instant(row, row.findColumn("applied_at")), row.getString("place")),
+                        dialect.text(names, sql))
                 .orElse(null);
     }
 

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.schema.Publisher;
 
@@ -30,8 +31,8 @@ public final class Publishers {
     private Publishers() {}
 
     /** Makes sure that relays may publish; part of the connection's transaction. */
-    static void requireRelays(Sql sql, RelayDialect dialect) throws SQLException {
-        dialect.lock(sql, Transitions.IDLE_TIMEOUT, Mutex.CHANNELS.row());
+    public static void requireRelays(Sql sql, RelayDialect dialect) throws SQLException {
+        dialect.lock(sql, SqlRunner.IDLE_TIMEOUT, Mutex.CHANNELS.row());
         sql.update(TO_RELAYS);
         List<String> read = channels(sql, Publisher.EXTERNAL);
         if (!read.isEmpty()) {
@@ -68,7 +69,7 @@ public final class Publishers {
                     + " Let the relay drain them, pause these channels, stop all nodes and restart.");
         }
         for (String channel : channels(sql, Publisher.EXTERNAL)) {
-            BlockedTable.clearSkipped(sql, channel);
+            BlockedAggregates.clearSkipped(sql, channel);
         }
         for (String channel : new TreeSet<>(channels)) {
             ShardNumbers.require(sql, channel, shards);

@@ -12,7 +12,7 @@ import org.eeoutbox.jpa.jdbc.SqlContext;
  * A local transaction of the relay's. Claims may share one: it ends with the last of them, and a failure in one ends it
  * for all. Used by one thread at a time.
  */
-final class RelayTransaction {
+public final class RelayTransaction {
 
     private final Connections connections;
     private final Sql sql;
@@ -29,7 +29,7 @@ final class RelayTransaction {
      * @param hold after which the database may end a transaction that stands still
      * @param failures makes an exception of what was to be done and why it failed
      */
-    RelayTransaction(
+    public RelayTransaction(
             String what,
             Connections connections,
             SqlContext context,
@@ -49,28 +49,28 @@ final class RelayTransaction {
         });
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return ended;
     }
 
     /** Another claim takes part. */
-    void join() {
+    public void join() {
         claims++;
     }
 
     /** A claim is no longer part of it. */
-    void part() {
+    public void part() {
         claims--;
     }
 
     /** Does something that is to be committed. */
-    <T> T change(String what, Sql.Work<T> work) {
+    public <T> T change(String what, Sql.Work<T> work) {
         changed = true;
         return run(what, work);
     }
 
     /** Does a part of the work. */
-    <T> T run(String what, Sql.Work<T> work) {
+    public <T> T run(String what, Sql.Work<T> work) {
         try {
             if (ended) {
                 throw new OutboxStoreException("The transaction has ended: another of its claims has failed.");
@@ -86,7 +86,7 @@ final class RelayTransaction {
     }
 
     /** Ends it if no claim is part of it any more. */
-    void endUnlessClaimed(String what) {
+    public void endUnlessClaimed(String what) {
         if (claims == 0) {
             run(what, last -> {
                 transaction.end(changed);

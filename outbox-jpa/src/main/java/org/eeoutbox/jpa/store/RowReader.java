@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of one shard from any event table. Looks up the columns once per result. Not thread-safe. */
 @NullMarked
-final class RowReader implements Sql.Mapper<Row> {
+public final class RowReader implements Sql.Mapper<Row> {
 
     private static final String UNREADABLE = "unreadable";
 
@@ -33,7 +33,7 @@ final class RowReader implements Sql.Mapper<Row> {
 
     private @Nullable Columns known;
 
-    RowReader(Syntax syntax, ShardId shard) {
+    public RowReader(Syntax syntax, ShardId shard) {
         this.syntax = syntax;
         this.shard = shard;
     }

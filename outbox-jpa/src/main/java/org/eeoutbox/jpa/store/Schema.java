@@ -140,7 +140,7 @@ public final class Schema {
 
     private Dialect look() {
         generation.ifPresent(Runnable::run);
-        try (Connection connection = dataSource.getConnection()) {
+        return withConnection(dataSource, connection -> {
             Dialect candidate = Dialect.of(connection);
             Migrations migrations = new Migrations(connection, candidate, names);
             if (generation.isPresent()) {
@@ -160,9 +160,7 @@ public final class Schema {
             compareShards(connection);
             dialect = candidate;
             return candidate;
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+        });
     }
 
     /** The schema in which the tables were found at startup. */
@@ -206,7 +204,7 @@ public final class Schema {
 
     /** Runs work on these tables through a data source, which {@link #requireSame} checks before its first use. */
     public SqlRunner runner(DataSource pool) {
-        return new SqlRunner(pool, () -> context(pool), Transitions.IDLE_TIMEOUT);
+        return new SqlRunner(pool, () -> context(pool));
     }
 
     /**
@@ -218,21 +216,19 @@ public final class Schema {
      */
     public void requireSame(DataSource another) {
         dialect();
-        try (Connection connection = another.getConnection()) {
+        withConnection(another, connection -> {
             origin.requireSame(connection);
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+            return true;
+        });
     }
 
     /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature. */
     public void requireVersion(int version, String feature) {
         SqlContext tables = context();
-        try (Connection connection = dataSource.getConnection()) {
+        withConnection(dataSource, connection -> {
             Migrations.require(tables.on(connection), version, feature);
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+            return true;
+        });
     }
 
     private String otherwise() {
@@ -270,13 +266,14 @@ public final class Schema {
         for (String channel : channels) {
             int there = ShardNumbers.of(routing.relay().on(connection), channel, shards);
             if (there != shards) {
-                try (Connection allowed = relay.getConnection()) {
+                SqlRunner.withConnection(relay, allowed -> {
                     origin.requireSame(allowed);
                     if (!allowed.getAutoCommit()) {
                         throw ShardNumbers.refusal(channel, there, shards);
                     }
                     ShardNumbers.require(routing.relay().on(allowed), channel, shards);
-                }
+                    return true;
+                });
             }
         }
     }
@@ -289,27 +286,25 @@ public final class Schema {
      * @throws OutboxStoreException if the database cannot be reached
      */
     public Optional<String> advice() {
-        Dialect known = dialect();
-        try (Connection connection = dataSource.getConnection()) {
-            return known.advice(connection);
-        } catch (SQLException e) {
-            throw unreachable(e);
-        }
+        return withConnection(dataSource, dialect()::advice);
     }
 
     /** Whether the data source supplies a connection that works and can write. Blocks while its pool is exhausted. */
     public boolean isAvailable() {
         try {
-            SqlContext tables = context();
-            try (Connection connection = dataSource.getConnection()) {
-                return connection.isValid(VALIDATION_SECONDS) && !dialect().isReadOnly(tables.on(connection));
-            }
+            return runner(dataSource)
+                    .read(sql -> sql.connection().isValid(VALIDATION_SECONDS)
+                            && !dialect().isReadOnly(sql));
         } catch (SQLException | RuntimeException e) {
             return false;
         }
     }
 
-    private static OutboxStoreException unreachable(SQLException e) {
-        return new OutboxStoreException("The outbox could not check its tables" + SqlErrors.describe(e), e);
+    private static <T> T withConnection(DataSource pool, SqlRunner.ConnectionWork<T> work) {
+        try {
+            return SqlRunner.withConnection(pool, work);
+        } catch (SQLException e) {
+            throw new OutboxStoreException("The outbox could not check its tables" + SqlErrors.describe(e), e);
+        }
     }
 }

@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.schema.Publisher;
 
 /** Into how many shards each channel is divided: all nodes have to agree, or events of one aggregate go into two. */
-final class ShardNumbers {
+public final class ShardNumbers {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
@@ -19,7 +20,7 @@ final class ShardNumbers {
                     + " AND paused_since IS NOT NULL"
                     + " AND NOT EXISTS (SELECT 1 FROM outbox_event e WHERE e.channel = ?)"
                     + " AND NOT EXISTS (SELECT 1 FROM outbox_waiting w WHERE w.channel = ? AND w.shard > "
-                    + ScheduledEvents.SHARD + ")"
+                    + ClaimReader.SCHEDULED + ")"
                     + " AND NOT EXISTS (SELECT 1 FROM outbox_quarantine q WHERE q.channel = ?)";
 
     /** The class of errors that a missing right belongs to, on all databases. */
@@ -28,7 +29,7 @@ final class ShardNumbers {
     private ShardNumbers() {}
 
     /** Makes a channel known that a relay serves, with its shards. */
-    static void register(Sql sql, String channel, int shards) throws SQLException {
+    public static void register(Sql sql, String channel, int shards) throws SQLException {
         boolean known = !addChannel(sql, channel, shards, Publisher.RELAY);
         require(sql, channel, shards);
         Optional<String> lost = beyond(sql, channel, shards);
@@ -41,13 +42,13 @@ final class ShardNumbers {
     }
 
     /** Adds a channel and returns whether it is new. The caller holds {@link Mutex#CHANNELS}. */
-    static boolean addChannel(Sql sql, String channel, int shards, Publisher publisher) throws SQLException {
+    public static boolean addChannel(Sql sql, String channel, int shards, Publisher publisher) throws SQLException {
         String insert = "INSERT INTO outbox_channel (channel, shards) VALUES (?, ?)";
         return of(sql, channel, 0) == 0 && sql.update(insert, channel, publisher.encode(shards)) > 0;
     }
 
     /** Adds the missing shards of a channel. The caller holds {@link Mutex#CHANNELS}. */
-    static void addShards(Sql sql, String channel, int shards) throws SQLException {
+    public static void addShards(Sql sql, String channel, int shards) throws SQLException {
         List<Integer> known =
                 sql.list(row -> row.getInt(1), "SELECT shard FROM outbox_shard WHERE channel = ?", channel);
         for (int shard = 0; shard < shards; shard++) {
@@ -92,7 +93,7 @@ final class ShardNumbers {
                 + " number.");
     }
 
-    static int of(Sql sql, String channel, int unknown) throws SQLException {
+    public static int of(Sql sql, String channel, int unknown) throws SQLException {
         String query = "SELECT " + Publisher.SHARDS + " FROM outbox_channel WHERE channel = ?";
         return sql.first(row -> row.getInt(1), query, channel).orElse(unknown);
     }
@@ -114,7 +115,7 @@ final class ShardNumbers {
             return false;
         }
         // They name the shards as they were. The next event of such an aggregate has the one left out as predecessor.
-        BlockedTable.clearSkipped(sql, channel);
+        BlockedAggregates.clearSkipped(sql, channel);
         return true;
     }
 }

@@ -15,7 +15,7 @@ public final class Waiting {
     /** It was captured for a later time. */
     public static final String DELAYED = "delayed";
 
-    /** It was captured for a later time, and can be cancelled until {@link ScheduledEvents} makes it a delayed event. */
+    /** It was captured for a later time, and can be cancelled until {@code ScheduledEvents} makes it a delayed event. */
     public static final String SCHEDULED = "scheduled";
 
     /** An operator sends it once more; it stands in nobody's way. */

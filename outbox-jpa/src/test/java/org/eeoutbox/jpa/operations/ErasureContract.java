@@ -25,7 +25,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.SequenceFloor;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventCriteria;

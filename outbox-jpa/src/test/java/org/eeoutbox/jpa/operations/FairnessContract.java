@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;

@@ -22,13 +22,13 @@ import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking.State;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.capture.JdbcParking;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
-import org.eeoutbox.jpa.store.ParkedQueue;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.ShardHash;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -163,7 +163,7 @@ abstract class ParkedQueueContract extends ParkingContract {
         String counters = schema.dialect().name().equals("postgresql")
                 ? "SELECT relname, seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relid = to_regclass('outbox_event')"
                 : "SHOW SESSION STATUS LIKE 'Handler_read%'";
-        return LocalTransaction.run(as("outbox_relay"), schema.context(), Duration.ofMinutes(1), sql -> {
+        return new SqlRunner(as("outbox_relay"), schema::context, Duration.ofMinutes(1)).commit(sql -> {
             work.in(sql);
             return sql.list(row -> row.getLong(2), counters).stream()
                     .reduce(Long::sum)

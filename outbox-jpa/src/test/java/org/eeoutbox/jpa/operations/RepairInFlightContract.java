@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;

@@ -17,7 +17,7 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
-import org.eeoutbox.jpa.store.ScheduledEvents;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;

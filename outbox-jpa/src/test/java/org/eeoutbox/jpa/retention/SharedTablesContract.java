@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.JdbcOutboxStore;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Limits;
@@ -394,7 +394,7 @@ abstract class SharedTablesContract extends RetentionContract {
     }
 
     private <T> T inTransaction(Sql.Work<T> work) throws SQLException {
-        return LocalTransaction.run(dataSource(), tables().context(), Duration.ofMinutes(1), work);
+        return new SqlRunner(dataSource(), tables()::context, Duration.ofMinutes(1)).commit(work);
     }
 
     private Schema tables() {

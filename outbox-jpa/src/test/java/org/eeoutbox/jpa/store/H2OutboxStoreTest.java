@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.spi.OutboxStore;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterAll;

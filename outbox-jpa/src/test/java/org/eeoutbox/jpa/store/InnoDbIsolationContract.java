@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.provider.TransactionSql;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Limits;

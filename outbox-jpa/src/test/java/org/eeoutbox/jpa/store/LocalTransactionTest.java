@@ -9,12 +9,11 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.time.Duration;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.db.h2.H2Dialect;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.jdbc.SqlContext;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +56,7 @@ class LocalTransactionTest {
     }
 
     private int insert(DataSource source) throws SQLException {
-        return LocalTransaction.run(source, H2, Duration.ofSeconds(5), sql -> {
+        return new SqlRunner(source, () -> H2).commit(sql -> {
             sql.execute(TABLE);
             return sql.update("INSERT INTO done VALUES (1)");
         });
@@ -94,7 +93,7 @@ class LocalTransactionTest {
                 });
         assertThatThrownBy(() -> insert(wrapping)).isSameAs(lost);
         IllegalStateException other = new IllegalStateException("The pool is closed.");
-        assertThatThrownBy(() -> LocalTransaction.run(database, H2, Duration.ofSeconds(5), sql -> {
+        assertThatThrownBy(() -> new SqlRunner(database, () -> H2).commit(sql -> {
                     throw new UndeclaredThrowableException(other);
                 }))
                 .hasCause(other);

@@ -32,9 +32,11 @@ import org.eeoutbox.jpa.DatabaseServer;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -228,7 +230,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
                         new ClaimReader.Lock(new ShardId("none", 0), 0, false),
                         100,
                         1_000_000,
-                        new Where("", List.of()),
+                        Fragment.EMPTY,
                         row -> null))
                 .replace("<= ?", "<= 10000");
         String settle = firstStatement(sql ->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.eeoutbox.jpa.store.backlog.StrandedCopies;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.ScheduledEvents;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.spi.OutboxStore.Failed;

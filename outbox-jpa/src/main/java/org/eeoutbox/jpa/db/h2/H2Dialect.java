@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.jspecify.annotations.NullMarked;
 
@@ -93,9 +93,10 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
-    public int moveToHistory(Sql sql, String table, String columns, Where where) throws SQLException {
-        String deleted = "OLD TABLE (DELETE FROM " + table + where.text() + ")";
-        return sql.update(RelayDialect.intoHistory(columns) + deleted, where.parameters());
+    public int moveToHistory(Sql sql, String table, String columns, Fragment condition) throws SQLException {
+        Fragment delete = Fragment.of("DELETE FROM " + table).where(condition);
+        return sql.update(
+                Fragment.of(RelayDialect.intoHistory(columns) + "OLD TABLE ").append(delete.parenthesized()));
     }
 
     @Override

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.eeoutbox.jpa.dialect.innodb.InnoDbDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.jspecify.annotations.NullMarked;
 
 /** MariaDB. */
@@ -63,14 +63,14 @@ public final class MariaDbDialect extends InnoDbDialect {
     }
 
     @Override
-    public int delete(Sql sql, String table, Where where) throws SQLException {
-        return deleteRange(sql, table, "PRIMARY", where);
+    public int delete(Sql sql, String table, Fragment condition) throws SQLException {
+        return deleteRange(sql, table, "PRIMARY", condition);
     }
 
     /** Without the hint, deleting most rows of a table scans all of them and waits for uncommitted ones. */
     @Override
-    public int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
-        String delete = "DELETE t FROM " + table + " t FORCE INDEX (" + index + ")";
-        return sql.update(delete + where.text(), where.parameters());
+    public int deleteRange(Sql sql, String table, String index, Fragment condition) throws SQLException {
+        return sql.update(Fragment.of("DELETE t FROM " + table + " t FORCE INDEX (" + index + ")")
+                .where(condition));
     }
 }

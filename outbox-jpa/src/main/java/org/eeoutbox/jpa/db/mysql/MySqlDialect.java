@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.dialect.innodb.InnoDbDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
+import org.eeoutbox.jpa.schema.AggregateClause;
 import org.jspecify.annotations.NullMarked;
 
 /** MySQL. It has no RETURNING, so upserts are read back, and no UUID type, so ids are binary(16). */
@@ -96,7 +97,7 @@ public final class MySqlDialect extends InnoDbDialect {
                             + " schema_version, content_type, occurred_at) VALUES ('', 0, ?, ?, '', '', '', 1, '', CURRENT_TIMESTAMP)",
                     last,
                     id);
-            delete(sql, "outbox_event", Where.in("id", List.of(id)));
+            delete(sql, "outbox_event", Fragment.in("id", List.of(id)));
         }
     }
 
@@ -104,7 +105,7 @@ public final class MySqlDialect extends InnoDbDialect {
     @Override
     public List<Counter> advanceCounters(CallerSql sql, List<Counter> increments) {
         sql.update(upsertCounters(increments.size(), " AS v (c, t, i, n)", "n"), Counter.parameters(increments));
-        String key = "(channel = ? AND aggregatetype = ? AND aggregateid = ?)";
+        String key = "(" + AggregateClause.KEY + ")";
         return Counter.of(sql.query(
                 "SELECT " + Counter.COLUMNS + " FROM outbox_aggregate FORCE INDEX (PRIMARY) WHERE "
                         + String.join(" OR ", Collections.nCopies(increments.size(), key)),
@@ -131,14 +132,16 @@ public final class MySqlDialect extends InnoDbDialect {
      * INDEX in a multi-table DELETE does not.
      */
     @Override
-    public int delete(Sql sql, String table, Where where) throws SQLException {
-        return sql.update("DELETE /*+ INDEX(t PRIMARY) */ FROM " + table + " t" + where.text(), where.parameters());
+    public int delete(Sql sql, String table, Fragment condition) throws SQLException {
+        return sql.update(Fragment.of("DELETE /*+ INDEX(t PRIMARY) */ FROM " + table + " t")
+                .where(condition));
     }
 
     /** Finds the rows by a read that takes no locks, whatever its plan. */
     @Override
-    public int deleteRange(Sql sql, String table, String index, Where where) throws SQLException {
-        List<UUID> ids = sql.list(row -> uuid(row, 1), "SELECT id FROM " + table + where.text(), where.parameters());
-        return delete(sql, table, Where.in("id", ids));
+    public int deleteRange(Sql sql, String table, String index, Fragment condition) throws SQLException {
+        List<UUID> ids = sql.list(
+                row -> uuid(row, 1), Fragment.of("SELECT id FROM " + table).where(condition));
+        return delete(sql, table, Fragment.in("id", ids));
     }
 }

@@ -42,20 +42,21 @@ record PartitionRanges(Instant now, List<Range> all) {
         String stem = names.value(STEM);
         Pattern ours = Pattern.compile(Pattern.quote(stem) + "(\\d{8}|\\d{10})");
         // The outer join gives the time a row if there is no partition.
-        String query = "SELECT CURRENT_TIMESTAMP, relname, " + bound("FROM") + ", " + bound("TO")
+        String query = "SELECT CURRENT_TIMESTAMP AS read_at, relname, " + bound("FROM") + " AS starts_at, "
+                + bound("TO") + " AS ends_at"
                 + " FROM (SELECT 1) one LEFT JOIN (SELECT relname, pg_get_expr(relpartbound, 0) AS bound"
                 + " FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid WHERE inhparent = to_regclass('outbox_published')) p"
                 + " ON bound <> 'DEFAULT' ORDER BY relname";
         List<Range> all = new ArrayList<>();
         Sql.Mapper<Instant> collect = row -> {
-            String name = row.getString(2);
+            String name = row.getString("relname");
             if (name != null) {
                 all.add(new Range(
                         ours.matcher(name).matches() ? STEM + name.substring(stem.length()) : "",
-                        Objects.requireNonNullElse(sql.instant(row, 3), Instant.MIN),
-                        Objects.requireNonNullElse(sql.instant(row, 4), Instant.MAX)));
+                        Objects.requireNonNullElse(sql.instant(row, "starts_at"), Instant.MIN),
+                        Objects.requireNonNullElse(sql.instant(row, "ends_at"), Instant.MAX)));
             }
-            return Objects.requireNonNull(sql.instant(row, 1));
+            return Objects.requireNonNull(sql.instant(row, "read_at"));
         };
         return new PartitionRanges(sql.list(collect, query).get(0), all);
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
 import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +138,7 @@ final class PostgreSqlClaimReader extends ClaimReader {
 
     @Override
     public <T extends Claimed> Page<T> events(
-            Sql sql, Lock lock, int rows, long bytes, Where columns, Sql.Mapper<T> mapper) throws SQLException {
+            Sql sql, Lock lock, int rows, long bytes, Fragment columns, Sql.Mapper<T> mapper) throws SQLException {
         ShardId shard = lock.shard();
         LowerBounds.Bound bound = bounds.of(shard, lock.version());
         List<T> found = read(sql, shard, bound.from(), rows, bytes, columns, mapper);
@@ -149,7 +149,7 @@ final class PostgreSqlClaimReader extends ClaimReader {
     }
 
     private <T extends Claimed> List<T> read(
-            Sql sql, ShardId shard, long from, int rows, long bytes, Where columns, Sql.Mapper<T> mapper)
+            Sql sql, ShardId shard, long from, int rows, long bytes, Fragment columns, Sql.Mapper<T> mapper)
             throws SQLException {
         long share = bytes / Math.max(1, rows);
         if (share > 0 && !withLargeRows.contains(shard)) {
@@ -158,8 +158,7 @@ final class PostgreSqlClaimReader extends ClaimReader {
                 return small.get();
             }
         }
-        Where query = eventsFrom(shard, from, rows, bytes, columns);
-        List<T> found = sql.list(mapper, query.text(), query.parameters());
+        List<T> found = sql.list(mapper, eventsFrom(shard, from, rows, bytes, columns));
         if (found.stream().anyMatch(row -> row.event().message().payloadSize() > share)) {
             withLargeRows.add(shard);
         } else {

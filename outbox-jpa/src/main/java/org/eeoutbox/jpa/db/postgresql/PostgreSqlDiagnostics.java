@@ -97,11 +97,11 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
     public List<Finding> transactions(Sql sql, Duration age) throws SQLException {
         List<Finding> findings = new ArrayList<>(sql.list(
                 row -> Diagnostics.longTransaction(
-                        row.getInt(1) + " (" + row.getString(2) + ")",
-                        row.getLong(3),
-                        "SELECT pg_terminate_backend(" + row.getInt(1) + ");"),
+                        row.getInt("pid") + " (" + row.getString("usename") + ")",
+                        row.getLong("age"),
+                        "SELECT pg_terminate_backend(" + row.getInt("pid") + ");"),
                 """
-                SELECT pid, usename, floor(extract(epoch FROM now() - xact_start)) FROM pg_stat_activity
+                SELECT pid, usename, floor(extract(epoch FROM now() - xact_start)) AS age FROM pg_stat_activity
                 WHERE datname = current_database() AND backend_type = 'client backend' AND pid <> pg_backend_pid()
                 AND extract(epoch FROM now() - xact_start) >= ? ORDER BY xact_start""",
                 age.toSeconds()));
@@ -139,8 +139,8 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
     @Override
     public List<Finding> slots(Sql sql) throws SQLException {
         List<Finding> findings = new ArrayList<>(sql.list(PostgreSqlDiagnostics::inactiveSlot, """
-                SELECT slot_name, wal_status = 'lost', pg_size_pretty(COALESCE(CASE WHEN pg_is_in_recovery()
-                  THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - restart_lsn, 0))
+                SELECT slot_name, wal_status = 'lost' AS lost, pg_size_pretty(COALESCE(CASE WHEN pg_is_in_recovery()
+                  THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - restart_lsn, 0)) AS retained
                 FROM pg_replication_slots WHERE NOT active ORDER BY 1"""));
         if (sql.exists("SELECT 1 FROM outbox_channel WHERE " + Publisher.EXTERNAL.condition()
                 + " AND NOT EXISTS (SELECT 1 FROM pg_replication_slots WHERE database = current_database())")) {
@@ -153,15 +153,15 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
     }
 
     private static Finding inactiveSlot(ResultSet row) throws SQLException {
-        String slot = "The replication slot '" + row.getString(1) + "'";
-        String drop = "SELECT pg_drop_replication_slot('" + row.getString(1) + "');";
-        return row.getBoolean(2)
+        String slot = "The replication slot '" + row.getString("slot_name") + "'";
+        String drop = "SELECT pg_drop_replication_slot('" + row.getString("slot_name") + "');";
+        return row.getBoolean("lost")
                 ? Finding.error(
                         slot + " is lost: WAL that it needs was removed.",
                         "If an external reader used it, publish with the built-in relay first (docs/debezium.md). Then: "
                                 + drop)
                 : Finding.warning(
-                        slot + " has no reader and retains " + row.getString(3) + " of WAL.",
+                        slot + " has no reader and retains " + row.getString("retained") + " of WAL.",
                         "Start its reader. If that is gone for good: " + drop);
     }
 }

@@ -1,7 +1,5 @@
 package org.eeoutbox.jpa.db.postgresql;
 
-import static java.util.stream.Collectors.joining;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,21 +12,19 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.schema.Scripts;
-import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.spi.ShardId;
 
 /** PostgreSQL. Transaction settings are part of select lists, so they cost no round trip. */
@@ -43,6 +39,8 @@ public final class PostgreSqlDialect implements Dialect {
     private static final String RECEIVE_AND_ADVANCE = "WITH fresh AS (" + RECEIVE + ") "
             + upsertSequence("SELECT CAST(? AS varchar), CAST(? AS varchar), CAST(? AS varchar), CAST(? AS varchar),"
                     + " CAST(? AS bigint), " + TODAY + " FROM fresh");
+
+    private final CounterStatements counters = new CounterStatements(this);
 
     @Override
     public Optional<DatabaseError> classify(SQLException error) {
@@ -62,7 +60,7 @@ public final class PostgreSqlDialect implements Dialect {
 
     @Override
     public List<Counter> advanceCounters(CallerSql sql, List<Counter> increments) {
-        return Counter.of(sql.query(upsertCounters(increments.size()), Counter.parameters(increments)));
+        return Counter.of(sql.query(counters.upsertCounters(increments.size()), Counter.parameters(increments)));
     }
 
     /** The insert draws its position after the counter's row has arrived, hence under its lock. */
@@ -71,69 +69,17 @@ public final class PostgreSqlDialect implements Dialect {
         List<Object> all = new ArrayList<>(List.of(increment.channel(), increment.type(), increment.id()));
         all.addAll(parameters);
         String select = " SELECT " + values + ", counter.last_sequence FROM counter";
-        sql.update("WITH " + counter("?, ?, ?", "") + insert + select, all.toArray());
+        sql.update("WITH " + counters.counter("?, ?, ?", "") + insert + select, all.toArray());
     }
 
     @Override
     public Optional<String> insertDrawingSequence(UnaryOperator<String> value) {
-        return Optional.of("WITH " + drawAndInsert(value, ""));
+        return Optional.of("WITH " + counters.drawAndInsert(value, ""));
     }
 
-    /** The planner inlines the row of parameters, so the payload is not copied. */
     @Override
     public String insertDrawingSequence(List<String> parameters) {
-        String row = parameters.stream()
-                .map(column -> "CAST(? AS " + capturedType(column) + ") AS " + column)
-                .collect(joining(", "));
-        return "WITH v AS NOT MATERIALIZED (SELECT " + row + "), " + drawAndInsert(column -> "v." + column, "v");
-    }
-
-    /** Text has no length here: a cast would cut off what the column must reject. */
-    private static String capturedType(String column) {
-        return switch (column) {
-            case "id" -> "uuid";
-            case "shard", "schema_version" -> "integer";
-            case "sequence" -> "bigint";
-            case "payload" -> "bytea";
-            case "occurred_at" -> "timestamp with time zone";
-            default -> "varchar";
-        };
-    }
-
-    /**
-     * The aggregate function reads all of the counter's statement, so the position is drawn under its lock here too.
-     *
-     * @param source the relation that the values come from, or an empty string
-     */
-    private String drawAndInsert(UnaryOperator<String> value, String source) {
-        String sequence = "CAST(" + value.apply("sequence") + " AS bigint)";
-        String key =
-                Stream.of("channel", "aggregatetype", "aggregateid").map(value).collect(joining(", "));
-        String values = Stream.of(EventColumns.CAPTURED.split(", "))
-                .map(column -> column.equals("sequence") ? "COALESCE(c.drawn, " + sequence + ")" : value.apply(column))
-                .collect(joining(", "));
-        return counter(key, (source.isEmpty() ? "" : " FROM " + source) + " WHERE " + sequence + " = " + DRAW)
-                + "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ") SELECT " + values + " FROM "
-                + (source.isEmpty() ? "" : source + ", ") + "(SELECT MAX(last_sequence) AS drawn FROM counter) c";
-    }
-
-    private String counter(String key, String condition) {
-        return "counter AS (INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT " + key + ", 1 + "
-                + SequenceFloor.START.expression(this) + condition
-                + " ON CONFLICT (channel, aggregatetype, aggregateid)"
-                + " DO UPDATE SET last_sequence = 1 + GREATEST(a.last_sequence, "
-                + SequenceFloor.RESTART.expression(this)
-                + ") RETURNING last_sequence) ";
-    }
-
-    private String upsertCounters(int rows) {
-        String start = SequenceFloor.START.expression(this);
-        return "INSERT INTO outbox_aggregate AS a (" + Counter.COLUMNS + ") SELECT c, t, i, CAST(n AS bigint) + "
-                + start + " FROM (VALUES " + Sql.repeat("(?,?,?,?)", rows) + ") v (c, t, i, n)"
-                + " ON CONFLICT (channel, aggregatetype, aggregateid)"
-                + " DO UPDATE SET last_sequence = EXCLUDED.last_sequence - " + start + " + GREATEST(a.last_sequence, "
-                + SequenceFloor.RESTART.expression(this) + ") RETURNING "
-                + Counter.COLUMNS;
+        return counters.drawAndInsert(parameters);
     }
 
     /** Above READ COMMITTED nobody may write to a row that has changed since the transaction's first read. */
@@ -271,27 +217,26 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
-    public Where byIds(Sql sql, List<OutboxEvent> events) throws SQLException {
-        return Where.of("id = ANY(?)", PostgreSqlClaimReader.array(sql, "uuid", events, OutboxEvent::id));
+    public Fragment byIds(Sql sql, List<OutboxEvent> events) throws SQLException {
+        return Fragment.of("id = ANY(?)", PostgreSqlClaimReader.array(sql, "uuid", events, OutboxEvent::id));
     }
 
     /** The range keeps the planners of PostgreSQL 15 and 16 from scanning the whole shard. */
     @Override
-    public Where inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {
+    public Fragment inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {
         LongSummaryStatistics range =
                 events.stream().mapToLong(OutboxEvent::position).summaryStatistics();
         Object positions = PostgreSqlClaimReader.array(sql, "bigint", events, OutboxEvent::position);
         String condition = "channel = ? AND shard = ? AND position = ANY(?) AND position BETWEEN ? AND ?";
-        return Where.of(condition, shard.channel(), shard.shard(), positions, range.getMin(), range.getMax());
+        return Fragment.of(condition, shard.channel(), shard.shard(), positions, range.getMin(), range.getMax());
     }
 
     /** The rows come from the DELETE itself, because the statement's snapshot may not see the version that it deletes. */
     @Override
-    public int moveToHistory(Sql sql, String table, String columns, Where where) throws SQLException {
-        return sql.update(
-                "WITH moved AS (DELETE FROM " + table + where.text() + " RETURNING " + EventColumns.ALL + ") "
-                        + RelayDialect.intoHistory(columns) + "moved",
-                where.parameters());
+    public int moveToHistory(Sql sql, String table, String columns, Fragment condition) throws SQLException {
+        return sql.update(Fragment.of("WITH moved AS (DELETE FROM " + table)
+                .where(condition)
+                .append(" RETURNING " + EventColumns.ALL + ") " + RelayDialect.intoHistory(columns) + "moved"));
     }
 
     /** The planner rates a BRIN index by the column's order in the table, which does not matter to a Bloom filter. */

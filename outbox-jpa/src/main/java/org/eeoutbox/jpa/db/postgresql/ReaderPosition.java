@@ -33,19 +33,19 @@ record ReaderPosition(
 
     /** The snapshot comes first, then the end of the log: a commit is logged before others see what it has changed. */
     private static final String SQL = """
-            SELECT CASE WHEN s.wal_status <> 'lost' THEN CAST(s.confirmed_flush_lsn - '0/0' AS bigint) END,
-                   CAST(s.restart_lsn - '0/0' AS bigint),
-                   t.total_txns + COALESCE(CAST(EXTRACT(epoch FROM t.stats_reset) * 1000000 AS bigint), 0),
+            SELECT CASE WHEN s.wal_status <> 'lost' THEN CAST(s.confirmed_flush_lsn - '0/0' AS bigint) END AS confirmed,
+                   CAST(s.restart_lsn - '0/0' AS bigint) AS kept,
+                   t.total_txns + COALESCE(CAST(EXTRACT(epoch FROM t.stats_reset) * 1000000 AS bigint), 0) AS decoded,
                    (SELECT concat_ws(' ', p.oid, p.xmin, r.oid, n.oid) FROM pg_class c JOIN pg_publication p ON p.pubname = ?
                       LEFT JOIN pg_publication_rel r ON r.prpubid = p.oid AND r.prrelid = c.oid AND r.prqual IS NULL
                        AND r.prattrs IS NULL
                       LEFT JOIN pg_publication_namespace n ON n.pnpubid = p.oid AND n.pnnspid = c.relnamespace
                      WHERE c.oid = to_regclass('outbox_event') AND p.pubinsert
-                       AND (p.puballtables OR r.oid IS NOT NULL OR n.oid IS NOT NULL)),
-                   CAST(pg_snapshot_xmin(pg_current_snapshot()) AS text),
-                   CAST(pg_current_wal_insert_lsn() - '0/0' AS bigint),
-                   (SELECT last_value FROM outbox_position),
-                   concat(pg_postmaster_start_time(), ' ', w.stats_reset)
+                       AND (p.puballtables OR r.oid IS NOT NULL OR n.oid IS NOT NULL)) AS published,
+                   CAST(pg_snapshot_xmin(pg_current_snapshot()) AS text) AS ended,
+                   CAST(pg_current_wal_insert_lsn() - '0/0' AS bigint) AS written,
+                   (SELECT last_value FROM outbox_position) AS highest,
+                   concat(pg_postmaster_start_time(), ' ', w.stats_reset) AS server
               FROM pg_stat_wal w
               LEFT JOIN pg_replication_slots s ON s.slot_name = ? AND s.database = current_database()
               LEFT JOIN pg_stat_replication_slots t ON t.slot_name = s.slot_name""";
@@ -56,16 +56,16 @@ record ReaderPosition(
     }
 
     private static ReaderPosition of(ResultSet row) throws SQLException {
-        long confirmed = row.getLong(1);
+        long confirmed = row.getLong("confirmed");
         return new ReaderPosition(
                 row.wasNull() ? -1 : confirmed,
-                row.getLong(2),
-                row.getLong(3),
-                row.getString(4),
-                row.getString(5),
-                row.getLong(6),
-                row.getLong(7),
-                row.getString(8));
+                row.getLong("kept"),
+                row.getLong("decoded"),
+                row.getString("published"),
+                row.getString("ended"),
+                row.getLong("written"),
+                row.getLong("highest"),
+                row.getString("server"));
     }
 
     /** Why the reader may have missed events that were committed since an earlier look; empty if it has not. */

@@ -2,21 +2,20 @@ package org.eeoutbox.jpa.db.postgresql;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.ScheduledEvents;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +43,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
                     + Publisher.EXTERNAL.condition() + " AND c.paused_since IS NULL) p";
 
     /** Parameters: the highest position, the oldest transaction that may not have ended. */
-    private static final String READ = " WHERE ctid = ANY(ARRAY(SELECT e.ctid FROM " + PARTS + " CROSS JOIN LATERAL"
+    private static final String READ = "ctid = ANY(ARRAY(SELECT e.ctid FROM " + PARTS + " CROSS JOIN LATERAL"
             + " (SELECT ctid FROM outbox_event WHERE channel = p.channel AND shard = p.shard AND position <= ?"
             + " AND age(xmin) > age(CAST(CAST(? AS xid8) AS xid)) ORDER BY position LIMIT " + BATCH + ") e"
             + " LIMIT " + BATCH + "))";
@@ -159,7 +158,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
         if (noted == null || !noted.server().equals(now.server())) {
             done = true;
         } else if (now.hasPassed(noted)) {
-            Where read = new Where(READ, List.of(noted.highest(), noted.ended()));
+            Fragment read = Fragment.of(READ, noted.highest(), noted.ended());
             done = repeat(
                     until,
                     sql -> history.in(sql)
@@ -193,7 +192,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
 
     private boolean isThere(ReaderPosition position) throws SQLException {
         return transactions.run(
-                sql -> sql.exists("SELECT 1 FROM outbox_event" + READ, position.highest(), position.ended()));
+                sql -> sql.exists("SELECT 1 FROM outbox_event WHERE " + READ, position.highest(), position.ended()));
     }
 
     /** Until a batch is not full any more; {@code false} if that took too long, or another node is at it. */

@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eeoutbox.jpa.dialect.ClaimReader.Source;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +32,7 @@ final class SmallRows {
 
     /** The first rows from a position on; empty if a payload has more than {@code share} bytes. */
     static <T> Optional<List<T>> read(
-            Sql sql, ShardId shard, long from, int rows, long share, Where columns, Sql.Mapper<T> mapper)
+            Sql sql, ShardId shard, long from, int rows, long share, Fragment columns, Sql.Mapper<T> mapper)
             throws SQLException {
         List<T> found = new ArrayList<>();
         boolean[] tooLarge = {false};
@@ -45,10 +44,14 @@ final class SmallRows {
         };
         sql.forEach(
                 handler,
-                SELECT + columns.text() + " FROM outbox_event e" + Source.EVENTS.firstRows(),
-                Stream.of(List.of(share), columns.values(), List.of(shard.channel(), shard.shard(), from, rows))
-                        .flatMap(List::stream)
-                        .toArray());
+                Fragment.of(SELECT, share)
+                        .append(columns)
+                        .append(
+                                " FROM outbox_event e" + Source.EVENTS.firstRows(),
+                                shard.channel(),
+                                shard.shard(),
+                                from,
+                                rows));
         return tooLarge[0] ? Optional.empty() : Optional.of(found);
     }
 }

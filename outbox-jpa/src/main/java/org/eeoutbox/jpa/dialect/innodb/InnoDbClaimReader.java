@@ -3,13 +3,12 @@ package org.eeoutbox.jpa.dialect.innodb;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.jdbc.Chunks;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
@@ -50,7 +49,9 @@ final class InnoDbClaimReader extends ClaimReader {
         String query = "SELECT s.channel, s.shard, CASE WHEN " + anyRow(Index.EVENTS, OF_SHARD) + " THEN TRUE WHEN "
                 + manyBlocked + " THEN NULL ELSE " + isFirstDue(OF_SHARD) + " END AS has_work"
                 + " FROM outbox_channel c STRAIGHT_JOIN outbox_shard s ON s.channel = c.channel";
-        String active = Where.in("c.channel", channels).text() + " AND " + ACTIVE;
+        String scheduled = " UNION ALL SELECT c.channel, " + SCHEDULED + ", "
+                + isFirstDue("x.channel = c.channel AND x.shard = " + SCHEDULED) + " FROM outbox_channel c";
+        Fragment active = Fragment.in("c.channel", channels).and(ACTIVE);
         List<ShardId> pending = new ArrayList<>();
         List<ShardId> unsure = new ArrayList<>();
         sql.forEach(
@@ -62,12 +63,9 @@ final class InnoDbClaimReader extends ClaimReader {
                         unsure.add(shard);
                     }
                 },
-                query + active + " UNION ALL SELECT c.channel, " + SCHEDULED + ", "
-                        + isFirstDue("x.channel = c.channel AND x.shard = " + SCHEDULED) + " FROM outbox_channel c"
-                        + active,
-                Stream.concat(channels.stream(), channels.stream()).toArray());
-        for (int from = 0; from < unsure.size(); from += PROBES_PER_STATEMENT) {
-            pending.addAll(withDue(sql, unsure.subList(from, Math.min(unsure.size(), from + PROBES_PER_STATEMENT))));
+                Fragment.of(query).where(active).append(scheduled).where(active));
+        for (List<ShardId> shards : Chunks.of(unsure, PROBES_PER_STATEMENT)) {
+            pending.addAll(withDue(sql, shards));
         }
         return pending;
     }
@@ -80,12 +78,10 @@ final class InnoDbClaimReader extends ClaimReader {
     private static List<ShardId> withDue(Sql sql, List<ShardId> shards) throws SQLException {
         String probe = "(SELECT x.channel, x.shard" + WAITING
                 + "x.channel = ? AND x.shard = ? AND x.available_at <= CURRENT_TIMESTAMP LIMIT 1)";
-        return sql.list(
-                row -> new ShardId(row.getString(1), row.getInt(2)),
-                String.join(" UNION ALL ", Collections.nCopies(shards.size(), probe)),
-                shards.stream()
-                        .flatMap(shard -> Stream.<Object>of(shard.channel(), shard.shard()))
-                        .toArray());
+        List<Fragment> probes = shards.stream()
+                .map(shard -> Fragment.of(probe, shard.channel(), shard.shard()))
+                .toList();
+        return sql.list(row -> new ShardId(row.getString(1), row.getInt(2)), Fragment.unionAll(probes));
     }
 
     /** Sums without the payloads, which would put the inner results on disk (500 events: 3 ms instead of 20). */
@@ -105,7 +101,7 @@ final class InnoDbClaimReader extends ClaimReader {
      */
     @Override
     public <T extends Claimed> Page<T> events(
-            Sql sql, Lock lock, int rows, long bytes, Where columns, Sql.Mapper<T> mapper) throws SQLException {
+            Sql sql, Lock lock, int rows, long bytes, Fragment columns, Sql.Mapper<T> mapper) throws SQLException {
         Page<T> page = super.events(sql, lock, rows, bytes, columns, mapper);
         List<Long> read =
                 page.rows().stream().map(row -> row.event().position()).toList();

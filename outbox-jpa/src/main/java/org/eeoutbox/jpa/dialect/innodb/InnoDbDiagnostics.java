@@ -120,10 +120,12 @@ public final class InnoDbDiagnostics implements Diagnostics {
     }
 
     private static Finding transaction(ResultSet row) throws SQLException {
-        return row.getLong(1) == 0
+        long session = row.getLong("id");
+        long age = row.getLong("age");
+        return session == 0
                 ? Finding.warning(
-                        "A transaction without a session has been open for " + row.getLong(2) + " s.",
+                        "A transaction without a session has been open for " + age + " s.",
                         "If XA RECOVER lists it, start the server that prepared it, so that XA recovery ends it.")
-                : Diagnostics.longTransaction(row.getString(1), row.getLong(2), "KILL " + row.getLong(1) + ";");
+                : Diagnostics.longTransaction(Long.toString(session), age, "KILL " + session + ";");
     }
 }

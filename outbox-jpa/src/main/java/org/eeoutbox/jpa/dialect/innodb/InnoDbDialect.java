@@ -22,9 +22,9 @@ import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.Where;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -227,9 +227,9 @@ public abstract class InnoDbDialect implements Dialect {
 
     /** A row comparison would scan the index from its start. */
     @Override
-    public Where countersAfter(String channel, String type, String id) {
+    public Fragment countersAfter(String channel, String type, String id) {
         String after = "channel > ? OR channel = ? AND (aggregatetype > ? OR aggregatetype = ? AND aggregateid > ?)";
-        return Where.of(after, channel, channel, type, type, id);
+        return Fragment.of(after, channel, channel, type, type, id);
     }
 
     /**

@@ -1,0 +1,25 @@
+package org.eeoutbox.jpa.store.backlog;
+
+import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.spi.OutboxStore.Failed;
+
+/** Finds the events that wait because their consumer has asked for that. No index has the error kind, so the search is limited. */
+public final class RequestedWaits {
+
+    /** So many of a shard's events with a due time are examined, the earliest first. */
+    private static final int EXAMINED = 1_000;
+
+    private RequestedWaits() {}
+
+    /**
+     * The FROM and WHERE clauses for those of one shard, with the columns {@code id} and {@code occurred_at}. The channel is the
+     * only parameter. A replay is left out, since its age says nothing about the wait.
+     */
+    public static String in(Syntax syntax, int shard) {
+        return " FROM (SELECT id, occurred_at, reason, error_kind FROM outbox_waiting WHERE channel = ? AND shard = "
+                + shard + " AND available_at IS NOT NULL ORDER BY channel, shard, available_at, position"
+                + syntax.limit(EXAMINED) + ") n WHERE reason = '" + Waiting.RETRY + "' AND error_kind = '"
+                + Failed.RETRY_AFTER + "'";
+    }
+}

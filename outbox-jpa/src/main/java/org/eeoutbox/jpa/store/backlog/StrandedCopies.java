@@ -1,0 +1,81 @@
+package org.eeoutbox.jpa.store.backlog;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.spi.Backlog;
+
+/**
+ * Watches the parking channels that this deployment does not park in, and names each once if nobody retries its events.
+ * Another application or version on the same tables may have the consumer, and then its events do not become overdue.
+ * Thread-safe.
+ */
+public final class StrandedCopies {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
+
+    /** As for {@code outboxctl doctor}. */
+    private static final Duration OVERDUE = Duration.ofMinutes(1);
+
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
+    private final LongSupplier clock;
+    private volatile long checkedAt;
+
+    public StrandedCopies(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+        this.checkedAt = nanoClock.getAsLong();
+    }
+
+    /** Takes the registered channels that this deployment has not opened. */
+    public void watch(Set<String> others) {
+        watched.retainAll(others);
+        others.stream().filter(name -> ParkingChannel.parse(name).isPresent()).forEach(watched::add);
+    }
+
+    /** Once a minute, and only while there is such a channel: a copy that waits for its retry becomes overdue later. */
+    public boolean isCheckDue() {
+        return !watched.isEmpty() && clock.getAsLong() - checkedAt >= OVERDUE.toNanos();
+    }
+
+    /** Checks the watched channels. The relay delivers the {@code served} ones, so only their quarantine can be stranded. */
+    public void check(JdbcBacklog backlog, Set<String> served) {
+        for (String name : served) {
+            if (watched.contains(name) && backlog.hasQuarantinedCopies(name) && watched.remove(name)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "OUTBOX-354 The channel '" + name + "' has parked events that are quarantined, and this"
+                                + " deployment no longer has 'outbox.consumer."
+                                + ParkingChannel.parse(name).orElseThrow().channel()
+                                + ".on-failure=park'. Later events of their aggregates overtake them. Republish or"
+                                + " discard them.");
+            }
+        }
+        check(channels -> backlog.read(
+                channels.stream().filter(name -> !served.contains(name)).collect(Collectors.toSet())));
+    }
+
+    public void check(Backlog backlog) {
+        checkedAt = clock.getAsLong();
+        backlog.read(Set.copyOf(watched)).forEach((name, standing) -> {
+            boolean overdue = !standing.paused()
+                    && standing.oldestAge().orElse(Duration.ZERO).compareTo(OVERDUE) > 0;
+            if ((overdue || standing.quarantined() > 0) && watched.remove(name)) {
+                ParkingChannel parked = ParkingChannel.parse(name).orElseThrow();
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "OUTBOX-354 The channel '" + name + "' has parked events that are "
+                                + (overdue ? "overdue" : "quarantined") + ", and this deployment has no consumer '"
+                                + parked.consumer() + "' with 'outbox.consumer." + parked.channel()
+                                + ".on-failure=park'. Unless another one has, nothing will retry them. If the"
+                                + " consumer was renamed, and has since got these events from a new group or a replay,"
+                                + " restoring its name would repeat their effect. So first discard those that have taken"
+                                + " effect. For the rest, restore the name and the setting until the channel is drained,"
+                                + " but keep the group that is in use now: the old one would deliver newer events again.");
+            }
+        });
+    }
+}

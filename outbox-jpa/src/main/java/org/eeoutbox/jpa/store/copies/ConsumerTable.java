@@ -1,0 +1,102 @@
+package org.eeoutbox.jpa.store.copies;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
+
+/**
+ * Keeps a relay's consumers in outbox_consumer. A recent row there is an operator's evidence that somebody will carry out a
+ * request to reprocess an event. Thread-safe.
+ */
+public final class ConsumerTable {
+
+    public static final int SCHEMA_VERSION = 6;
+
+    /** An idle store is polled at least every ten minutes, so a renewal may be that late. */
+    public static final Duration VALIDITY = Duration.ofMinutes(30);
+
+    public static final int MAX_NAME = 255;
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
+    private static final Duration RENEWAL = Duration.ofMinutes(10);
+
+    /** The tables may be migrated, or the roles renewed, while the relay runs. */
+    private static final Duration RETRY = Duration.ofMinutes(1);
+
+    private final LongSupplier clock;
+    private volatile List<ServedConsumer> own = List.of();
+    private volatile long dueAt;
+
+    public ConsumerTable(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+        this.dueAt = nanoClock.getAsLong();
+    }
+
+    /** They are sorted, so that two nodes lock their rows in the same order. */
+    public void offer(Collection<ServedConsumer> consumers) {
+        own = consumers.stream()
+                .filter(each -> each.name().length() <= MAX_NAME)
+                .sorted(Comparator.comparing(ServedConsumer::channel).thenComparing(ServedConsumer::name))
+                .toList();
+    }
+
+    /** The channels of their copies and requests. */
+    public Set<String> channels() {
+        return own.stream()
+                .map(each -> Parking.channel(each.channel(), each.name()))
+                .collect(Collectors.toSet());
+    }
+
+    /** A failure keeps nothing else from working. An operator's request is then refused, with the possible causes. */
+    public void renewIfDue(SqlRunner relay) {
+        long now = clock.getAsLong();
+        if (own.isEmpty() || now - dueAt < 0) {
+            return;
+        }
+        dueAt = now + RETRY.toNanos();
+        try {
+            if (relay.commit(this::write)) {
+                dueAt = now + RENEWAL.toNanos();
+            }
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not record this application's consumers.", e);
+        }
+    }
+
+    /** Returns false if the tables are too old. */
+    private boolean write(Sql sql) throws SQLException {
+        if (!Migrations.has(sql, SCHEMA_VERSION)) {
+            return false;
+        }
+        String update = "UPDATE outbox_consumer SET idempotent = ?, seen_at = CURRENT_TIMESTAMP"
+                + " WHERE channel = ? AND consumer = ?";
+        String insert = "INSERT INTO outbox_consumer (idempotent, channel, consumer, seen_at)"
+                + " VALUES (?, ?, ?, CURRENT_TIMESTAMP)";
+        for (ServedConsumer each : own) {
+            if (sql.update(update, each.idempotent(), each.channel(), each.name()) == 0) {
+                sql.update(insert, each.idempotent(), each.channel(), each.name());
+            }
+        }
+        return true;
+    }
+
+    /** The consumers of all applications that have run lately. The tables must be of version 6. */
+    public static List<ServedConsumer> running(Sql sql) throws SQLException {
+        return sql.list(
+                row -> new ServedConsumer(
+                        row.getString("channel"), row.getString("consumer"), row.getBoolean("idempotent")),
+                "SELECT channel, consumer, idempotent FROM outbox_consumer WHERE seen_at > ? ORDER BY channel, consumer",
+                sql.now().minus(VALIDITY));
+    }
+}

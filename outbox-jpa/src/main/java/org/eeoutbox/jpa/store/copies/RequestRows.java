@@ -1,0 +1,51 @@
+package org.eeoutbox.jpa.store.copies;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.UUID;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.ShardNumbers;
+import org.eeoutbox.jpa.store.Waiting;
+
+/**
+ * Stores {@linkplain ReprocessRequest requests to reprocess} on one consumer's channel. The caller keeps other operators away.
+ *
+ * @param channel such as {@code orders@billing}
+ */
+public record RequestRows(Sql sql, String channel) {
+
+    /** Makes relays find the channel's rows. They register it themselves only for a consumer that parks events. */
+    public void register(String like) throws SQLException {
+        int shards = ShardNumbers.of(sql, like, 1);
+        if (ShardNumbers.addChannel(sql, channel, shards, Publisher.RELAY)) {
+            ShardNumbers.addShards(sql, channel, shards);
+        }
+    }
+
+    /** Like a replayed event, a request is due at once, blocks nothing, and keeps the position of the row that it repeats. */
+    public void insert(UUID id, OutboxEvent repeated, Map<String, String> headers) throws SQLException {
+        OutboxMessage message = repeated.message();
+        sql.update(
+                "INSERT INTO outbox_waiting (channel, shard, position, id, aggregatetype, aggregateid, type, schema_version,"
+                        + " content_type, headers, payload, format, reason, occurred_at, available_at) VALUES ("
+                        + Sql.repeat("?", 13) + ", CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)",
+                channel,
+                repeated.shard() % ShardNumbers.of(sql, channel, 1),
+                repeated.position(),
+                id,
+                message.aggregateType(),
+                message.aggregateId(),
+                message.type(),
+                message.version(),
+                message.contentType(),
+                Headers.toColumn(headers),
+                message.payload().orElse(null),
+                ReprocessRequest.FORMAT,
+                Waiting.REPLAY);
+    }
+}

@@ -1,0 +1,131 @@
+package org.eeoutbox.jpa.store.relay;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.BlockedAggregates;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.jpa.store.History;
+import org.eeoutbox.jpa.store.RelayTransaction;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.copies.QueueColumns;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
+import org.eeoutbox.jpa.store.state.Transitions;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Limits;
+import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
+
+/** Claims shards, and keeps what one claim has learned for the next. All threads of a store share one instance. */
+final class Claims {
+
+    /** A read counts as long if it takes more than the longest hold divided by this. */
+    private static final int LONG_READ = 20;
+
+    private final Schema schema;
+    private final History.Policy history;
+    private final ScheduledEvents scheduled;
+    private final OpenChannels opened;
+    private final Map<ShardId, BlockedAggregates> blocked = new ConcurrentHashMap<>();
+    private final Map<ShardId, FairReader> backlogs = new ConcurrentHashMap<>();
+    private final Map<String, QueueColumns> queueColumns = new ConcurrentHashMap<>();
+    private volatile @Nullable ClaimReader reader;
+
+    Claims(Schema schema, History.Policy history, ScheduledEvents scheduled, OpenChannels opened) {
+        this.schema = schema;
+        this.history = history;
+        this.scheduled = scheduled;
+        this.opened = opened;
+    }
+
+    Dialect dialect() {
+        return schema.dialect();
+    }
+
+    /** The reader is created when the database is first reached. */
+    ClaimReader reader() {
+        ClaimReader known = reader;
+        return known == null ? createReader(dialect()) : known;
+    }
+
+    private synchronized ClaimReader createReader(Dialect dialect) {
+        if (reader == null) {
+            reader = dialect.newClaimReader();
+        }
+        return reader;
+    }
+
+    /** Claims a shard as part of a transaction. Empty if the shard is locked, paused or unknown. */
+    Optional<Claim> claim(RelayTransaction transaction, ShardId shard, Limits limits) {
+        Optional<Claim> claim = transaction.run("claim " + shard, sql -> lockAndRead(sql, transaction, shard, limits));
+        claim.ifPresent(present -> transaction.join());
+        return claim;
+    }
+
+    private Optional<Claim> lockAndRead(Sql sql, RelayTransaction transaction, ShardId shard, Limits limits)
+            throws SQLException {
+        boolean behind = scheduled.isBehind(shard.channel());
+        ClaimReader.Lock lock = reader().lock(sql, shard, limits.maxHold()).orElse(null);
+        if (lock == null) {
+            opened.doubt();
+            return Optional.empty();
+        }
+        JdbcClaim claim = new JdbcClaim(this, transaction, shard);
+        boolean full = lock.due() && claim.readDue(sql, limits);
+        if (behind && !full) {
+            scheduled.runShort(shard.channel());
+            claim.expectMore();
+        }
+        BlockedAggregates known = blocked.getOrDefault(shard, BlockedAggregates.NONE);
+        BlockedAggregates now = known.at(lock.version(), sql, shard);
+        if (now != known) {
+            blocked.put(shard, now);
+        }
+        long begin = System.nanoTime();
+        claim.readEvents(sql, now, lock, limits);
+        if (System.nanoTime() - begin > limits.maxHold().toNanos() / LONG_READ) {
+            // This process may have been frozen while the rows arrived, and have lost the lock meanwhile.
+            sql.exists(sql.syntax().selectValues("1"));
+        }
+        return Optional.of(claim);
+    }
+
+    ClaimReader.Page<Row> readPending(Sql sql, ClaimReader.Lock lock, BlockedAggregates blocks, int rows, long bytes)
+            throws SQLException {
+        ShardId shard = lock.shard();
+        QueueColumns queues = queueColumns.computeIfAbsent(shard.channel(), channel -> new QueueColumns());
+        // Removed while in use: a failed read discards it, and a thread that has lost its lock does not share it.
+        FairReader backlog =
+                Objects.requireNonNullElseGet(backlogs.remove(shard), () -> new FairReader(reader(), queues));
+        ClaimReader.Page<Row> page = backlog.events(sql, lock, blocks, rows, bytes);
+        if (page.more()) {
+            backlogs.put(shard, backlog);
+        }
+        return page;
+    }
+
+    /** Settles events under the lock of their claim. */
+    int settle(Sql sql, ShardId shard, Outcome outcome, List<OutboxEvent> held) throws SQLException {
+        return new Transitions(sql, dialect(), shard).settle(outcome, held, history.keeps(sql, shard.channel()));
+    }
+
+    /** After a failure, the server may have lost its last changes and may use positions again. */
+    void forgetPositions() {
+        Optional.ofNullable(reader).ifPresent(ClaimReader::reset);
+        backlogs.clear();
+    }
+
+    /** For tables that have been recreated. */
+    void forgetAll() {
+        forgetPositions();
+        blocked.clear();
+    }
+}

@@ -1,0 +1,136 @@
+package org.eeoutbox.jpa.store.state;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.BlockedAggregates;
+import org.eeoutbox.jpa.store.BlockedAggregates.Block;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.spi.ShardId;
+
+/** Blocks and unblocks the aggregates of a shard, and changes the shard's version so that relays notice. */
+final class BlockedTable {
+
+    private static final Fragment DELETE = Fragment.of("DELETE FROM outbox_blocked");
+
+    private final Sql sql;
+    private final ShardId shard;
+    private boolean announced;
+
+    /** For one transaction that holds the shard's lock. */
+    BlockedTable(Sql sql, ShardId shard) {
+        this.sql = sql;
+        this.shard = shard;
+    }
+
+    /** Since the claim ended, another relay may have blocked the aggregate at an earlier event. */
+    boolean isHeldByAnother(Row row) throws SQLException {
+        return exists(
+                rowOf(row.aggregate(), true).and("event_id <> ?", row.event().id()));
+    }
+
+    /** If so, this event was published before, and a database crash has undone its settlement. */
+    boolean hasSkippedLater(Row row) throws SQLException {
+        return exists(rowOf(row.aggregate(), false).and("sequence > ?", sequence(row)));
+    }
+
+    /** Records a failed event as holding its aggregate, or as skipped. A repeated failure changes nothing. */
+    void block(Row row, boolean held) throws SQLException {
+        BlockedAggregates.Key key = row.aggregate();
+        UUID id = row.event().id();
+        if (exists(rowOf(key, held).and("event_id = ?", id))) {
+            return;
+        }
+        replace(
+                key,
+                id,
+                new Block(held, sequence(row), row.event().previousSequence().orElseThrow()));
+    }
+
+    void replace(BlockedAggregates.Key key, UUID id, Block block) throws SQLException {
+        sql.update(DELETE.where(rowOf(key)));
+        String insert = "INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
+                + " previous_sequence, held, since) VALUES (?, ?, ?, ?, ?, ?, ?, ?, CURRENT_TIMESTAMP)";
+        change(Fragment.of(
+                insert,
+                shard.channel(),
+                key.type(),
+                key.id(),
+                shard.shard(),
+                id,
+                block.sequence(),
+                block.previousSequence(),
+                block.held()));
+    }
+
+    Optional<Block> find(BlockedAggregates.Key key) throws SQLException {
+        return sql.first(
+                Block::of,
+                Fragment.of("SELECT held, sequence, previous_sequence FROM outbox_blocked")
+                        .where(rowOf(key)));
+    }
+
+    /** The row stays until the next event has told its consumers which sequence came before. */
+    void markSkipped(BlockedAggregates.Key key) throws SQLException {
+        String update =
+                "UPDATE outbox_blocked SET held = " + sql.syntax().literal(false) + ", since = CURRENT_TIMESTAMP";
+        change(Fragment.of(update).where(rowOf(key)));
+    }
+
+    /** Returns whether this event was blocking its aggregate. */
+    boolean unblock(Row row) throws SQLException {
+        return change(DELETE.where(rowOf(row.aggregate()))
+                .and("event_id = ?", row.event().id()));
+    }
+
+    boolean remove(BlockedAggregates.Key key) throws SQLException {
+        return change(DELETE.where(rowOf(key)).and("shard = ?", shard.shard()));
+    }
+
+    void forgetSkippedBefore(Row row) throws SQLException {
+        change(DELETE.where(rowOf(row.aggregate(), false)).and("sequence < ?", sequence(row)));
+    }
+
+    private Fragment rowOf(BlockedAggregates.Key key) {
+        return key.in(shard.channel());
+    }
+
+    private Fragment rowOf(BlockedAggregates.Key key, boolean held) {
+        return rowOf(key).and("held = " + sql.syntax().literal(held));
+    }
+
+    private static long sequence(Row row) {
+        return row.event().sequence().orElseThrow();
+    }
+
+    private boolean exists(Fragment condition) throws SQLException {
+        return sql.exists(Fragment.of("SELECT 1 FROM outbox_blocked").where(condition));
+    }
+
+    private boolean change(Fragment statement) throws SQLException {
+        boolean changed = sql.update(statement) > 0;
+        if (changed) {
+            announce();
+        }
+        return changed;
+    }
+
+    /** The version is random: after a crash or failover, a counter would repeat a value that a relay has cached. */
+    void announce() throws SQLException {
+        if (!announced) {
+            announced = true;
+            String update = "UPDATE outbox_shard SET blocked = ? WHERE channel = ? AND shard = ?";
+            sql.update(update, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), shard.channel(), shard.shard());
+        }
+    }
+
+    /** Needs no lock. */
+    long version() throws SQLException {
+        String query = "SELECT blocked FROM outbox_shard WHERE channel = ? AND shard = ?";
+        return sql.first(row -> row.getLong(1), query, shard.channel(), shard.shard())
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,41 @@
+package org.eeoutbox.jpa.store.state;
+
+import java.sql.SQLException;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.jpa.store.Waiting;
+
+/**
+ * Keeps an aggregate's replayed events in order while one of them is reserved for a call. A replay blocks nothing, so its
+ * successors would be due for other nodes. They share its reservation instead, which ends by itself if the node dies.
+ */
+public final class ReplayQueue {
+
+    private ReplayQueue() {}
+
+    /** Call it after the event's own time has been set, so that no successor is due earlier. */
+    static void postponeSuccessors(Sql sql, Row running, long millis) throws SQLException {
+        if (isOrderedReplay(running)) {
+            sql.update(update(running, "GREATEST(available_at, " + sql.syntax().later() + ")", millis));
+        }
+    }
+
+    /** A successor that has failed itself keeps its time. */
+    public static void resumeSuccessors(Sql sql, Row settled) throws SQLException {
+        if (isOrderedReplay(settled)) {
+            sql.update(update(settled, "LEAST(available_at, CURRENT_TIMESTAMP)").and("attempts = 0"));
+        }
+    }
+
+    private static boolean isOrderedReplay(Row row) {
+        return row.isReplay() && row.event().sequence().isPresent();
+    }
+
+    private static Fragment update(Row row, String time, Object... values) {
+        return Fragment.of("UPDATE outbox_waiting SET available_at = " + time, values)
+                .where(row.aggregate().in(row.event().channel()))
+                .and("position > ?", row.event().position())
+                .and("reason = '" + Waiting.REPLAY + "' AND sequence IS NOT NULL");
+    }
+}

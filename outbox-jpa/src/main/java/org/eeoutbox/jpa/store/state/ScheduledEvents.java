@@ -1,0 +1,151 @@
+package org.eeoutbox.jpa.store.state;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.RelayDialect;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.store.ShardHash;
+import org.eeoutbox.jpa.store.ShardNumbers;
+import org.eeoutbox.jpa.store.Waiting;
+
+/**
+ * Releases scheduled events when they are due.
+ *
+ * <p>A scheduled event waits in outbox_waiting under a shard number that no relay of any release claims. Its release moves it
+ * to its aggregate's shard as a delayed event, in a transaction of its own that commits durably before anything is sent. A
+ * cancellation deletes the row only while it is scheduled. Both need the row's lock, so exactly one of them succeeds.
+ *
+ * <p>Releases of one channel take turns under the lock on its row, so that they commit in the order of the due times. A poll
+ * releases one batch. If more are due, the channel's claims release them as they need them, so that no poll takes long.
+ * Thread-safe.
+ */
+public final class ScheduledEvents {
+
+    /** The shard of events that can still be cancelled. */
+    public static final int SHARD = ClaimReader.SCHEDULED;
+
+    /** The most events that one transaction releases. */
+    public static final int BATCH = 1_000;
+
+    private static final String DUE = "shard = " + SHARD + " AND available_at <= CURRENT_TIMESTAMP";
+
+    /** A poll releases one batch each for so many channels, and leaves the others to their claims. */
+    private static final int CHANNELS_PER_POLL = 10;
+
+    /** Enough to fill the next claims of all shards, at the default settings. */
+    private static final int BATCHES_PER_CLAIM = 4;
+
+    private static final String ACTIVE_CHANNEL = "outbox_channel WHERE channel = ? AND paused_since IS NULL";
+
+    /** The channels that have more due events than were released, and whether a claim has run short of them since. */
+    private final Map<String, Boolean> behind = new ConcurrentHashMap<>();
+
+    /** Those of the channels that have events to release. */
+    public static List<String> dueChannels(Sql sql, RelayDialect dialect, Collection<String> channels)
+            throws SQLException {
+        return sql.strings(Fragment.of("SELECT c.channel FROM outbox_channel c")
+                .where(Fragment.in("c.channel", channels))
+                .and("c.paused_since IS NULL")
+                .and(dialect.newClaimReader().hasDueScheduled()));
+    }
+
+    /**
+     * Does a poll's share of the work, in transactions on a connection that is in none. Returns the channels that it has left
+     * to their claims altogether.
+     */
+    public List<String> releaseFirst(Sql sql, RelayDialect dialect, List<String> due) throws SQLException {
+        // A channel that stays due must not keep the others from their turn.
+        List<String> channels = new ArrayList<>(due);
+        Collections.shuffle(channels);
+        int own = Math.min(channels.size(), CHANNELS_PER_POLL);
+        for (String channel : channels.subList(0, own)) {
+            LocalTransaction transaction = new LocalTransaction(sql);
+            try {
+                transaction.begin(SqlRunner.IDLE_TIMEOUT);
+                int released = releaseBatch(sql, dialect, channel);
+                transaction.end(true);
+                if (released == BATCH) {
+                    behind.putIfAbsent(channel, false);
+                }
+            } catch (SQLException | RuntimeException | Error e) {
+                transaction.abandon(e);
+                throw e;
+            }
+        }
+        List<String> left = channels.subList(own, channels.size());
+        left.forEach(channel -> behind.put(channel, true));
+        return left;
+    }
+
+    /** Whether a channel is known to have due events that are not released yet. */
+    public boolean isBehind(String channel) {
+        return behind.containsKey(channel);
+    }
+
+    /** A claim had room for more due events, so the channel's next one releases some. */
+    public void runShort(String channel) {
+        behind.replace(channel, true);
+    }
+
+    /**
+     * Releases a few batches before a claim. Waits for a concurrent release, since the claims would otherwise spin.
+     *
+     * @param transaction runs and commits one batch
+     */
+    public void releaseNext(ToIntFunction<Sql.Work<Integer>> transaction, RelayDialect dialect, String channel) {
+        if (!behind.replace(channel, true, false)) {
+            return;
+        }
+        for (int batch = 0; batch < BATCHES_PER_CLAIM; batch++) {
+            int released =
+                    transaction.applyAsInt(sql -> dialect.lock(sql, SqlRunner.IDLE_TIMEOUT, ACTIVE_CHANNEL, channel)
+                            ? releaseBatch(sql, dialect, channel)
+                            : 0);
+            if (released < BATCH) {
+                behind.remove(channel);
+                return;
+            }
+        }
+    }
+
+    /**
+     * Releases a channel's first due events, except those that an open transaction is cancelling. Returns their number, which
+     * is 0 while another transaction is at it.
+     */
+    public static int releaseBatch(Sql sql, RelayDialect dialect, String channel) throws SQLException {
+        dialect.prepareSettlement(sql, SqlRunner.IDLE_TIMEOUT);
+        if (!sql.exists(sql.syntax().selectSkipLocked(ACTIVE_CHANNEL), channel)) {
+            return 0;
+        }
+        dialect.makeDurable(sql);
+        int shards = ShardNumbers.of(sql, channel, 1);
+        Map<Integer, List<UUID>> byShard = new TreeMap<>();
+        String due = "outbox_waiting WHERE channel = ? AND " + DUE + " ORDER BY channel, shard, available_at, position";
+        sql.forEach(
+                row -> byShard.computeIfAbsent(
+                                ShardHash.of(row.getString("aggregatetype"), row.getString("aggregateid"), shards),
+                                shard -> new ArrayList<>())
+                        .add(sql.uuid(row, "id")),
+                sql.syntax().selectSkipLocked("id, aggregatetype, aggregateid", due, BATCH),
+                channel);
+        int released = 0;
+        for (Map.Entry<Integer, List<UUID>> shard : byShard.entrySet()) {
+            String update =
+                    "UPDATE outbox_waiting SET shard = " + shard.getKey() + ", reason = '" + Waiting.DELAYED + "'";
+            released += sql.update(Fragment.of(update).where(Fragment.in("id", shard.getValue())));
+        }
+        return released;
+    }
+}

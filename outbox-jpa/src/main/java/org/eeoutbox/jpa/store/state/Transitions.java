@@ -1,0 +1,349 @@
+package org.eeoutbox.jpa.store.state;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.BlockedAggregates;
+import org.eeoutbox.jpa.store.EventTable;
+import org.eeoutbox.jpa.store.EventTable.Row;
+import org.eeoutbox.jpa.store.RowReader;
+import org.eeoutbox.jpa.store.Texts;
+import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the events of one shard between the states pending, waiting, quarantined and published, for relays and operators
+ * alike. Belongs to one transaction, which must hold the shard's lock for everything but publishing pending events.
+ */
+public final class Transitions {
+
+    public static final Duration IDLE_TIMEOUT = SqlRunner.IDLE_TIMEOUT;
+
+    private static final String PENDING = "outbox_event";
+    private static final String WAITING = "outbox_waiting";
+    private static final String QUARANTINE = "outbox_quarantine";
+    private static final String ALL = EventColumns.ALL;
+    private static final String INTO_WAITING = intoWaiting("");
+    private static final String TRACE = ", " + StackTraces.COLUMN;
+
+    /** A request that is done needs no protection from earlier releases, whose archives could not read its format. */
+    private static final String OF_FINISHED_COPY =
+            EventColumns.select(column -> column.equals("format") ? Integer.toString(EventTable.FORMAT) : column);
+
+    private static final int MAX_ERROR = 2_000;
+    private static final int MAX_KIND = 100;
+
+    /**
+     * The events that waited behind a block.
+     *
+     * @param exact whether all were counted; a long queue is not read to its end
+     */
+    public record Unblocked(int count, boolean exact) {
+
+        public static final Unblocked NONE = new Unblocked(0, true);
+
+        /** The number, for a message. */
+        public String describe() {
+            return (exact ? "" : "at least ") + count;
+        }
+    }
+
+    private final Sql sql;
+    private final Dialect dialect;
+    private final ShardId shard;
+    private final BlockedTable blocked;
+    private final BlockedQueues queues;
+    private final StackTraces traces;
+
+    /** They resume at the end of a settlement, when their acked and failed events have left the queue. */
+    private final Set<BlockedAggregates.Key> unblocked = new LinkedHashSet<>();
+
+    public Transitions(Sql sql, Dialect dialect, ShardId shard) {
+        this.sql = sql;
+        this.dialect = dialect;
+        this.shard = shard;
+        this.blocked = new BlockedTable(sql, shard);
+        this.queues = new BlockedQueues(sql, dialect, shard);
+        this.traces = new StackTraces(sql);
+    }
+
+    /** {@code trace} is {@link #TRACE} or empty. */
+    private static String intoWaiting(String trace) {
+        return "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error" + trace
+                + ") SELECT ";
+    }
+
+    /** Waits for the shard's lock; {@code false} if there is no such shard. */
+    public boolean lock() throws SQLException {
+        return dialect.lock(
+                sql, IDLE_TIMEOUT, "outbox_shard WHERE channel = ? AND shard = ?", shard.channel(), shard.shard());
+    }
+
+    /** The shard's version, which changes with its blocked aggregates and with {@link #announceRepair}. */
+    public long version() throws SQLException {
+        return blocked.version();
+    }
+
+    /** Makes a relay that is settling without the shard's lock check the content of its events again. */
+    public void announceRepair() throws SQLException {
+        blocked.announce();
+    }
+
+    /** Whether settling an outcome needs the shard's lock. */
+    public static boolean needsLock(Outcome outcome) {
+        return !outcome.failed().isEmpty()
+                || outcome.published().stream()
+                        .map(Row.class::cast)
+                        .anyMatch(row -> row.isWaiting() || row.followsSkip());
+    }
+
+    /**
+     * Settles an outcome and returns how many of its published events were still there. Moves the events of blocked
+     * aggregates to outbox_waiting first, because publishing may unblock them at once.
+     */
+    public int settle(Outcome outcome, List<OutboxEvent> held, boolean history) throws SQLException {
+        if (!held.isEmpty()) {
+            Fragment where = dialect.inShard(sql, shard, held);
+            String values = ALL + ", '" + Waiting.BLOCKED + "', NULL, 0, NULL, NULL";
+            sql.update(Fragment.of(INTO_WAITING + values + " FROM outbox_event").where(where));
+            dialect.delete(sql, PENDING, where);
+        }
+        int found = publish(outcome.published(), history);
+        for (Failed failed : outcome.failed()) {
+            fail(failed);
+        }
+        for (BlockedAggregates.Key key : unblocked) {
+            queues.resume(key, blocked);
+        }
+        unblocked.clear();
+        return found;
+    }
+
+    private int publish(Collection<Claimed> acked, boolean history) throws SQLException {
+        List<Row> pending = new ArrayList<>();
+        List<Row> waiting = new ArrayList<>();
+        Set<BlockedAggregates.Key> pastSkip = new HashSet<>();
+        int found = 0;
+        for (Claimed claimed : acked) {
+            Row row = (Row) claimed;
+            // The direct successor may have been acked late, by a relay that knew nothing of the skip.
+            if (row.followsSkip() && pastSkip.add(row.aggregate())) {
+                blocked.forgetSkippedBefore(row);
+            }
+            if (row.afterLeftOut()) {
+                found += remove(table(row), columns(row), List.of(row), history);
+            } else if (row.isWaiting()) {
+                waiting.add(row);
+                if (row.isOrdered() && !row.isBehindBlock() && blocked.unblock(row)) {
+                    unblocked.add(row.aggregate());
+                }
+            } else {
+                pending.add(row);
+            }
+        }
+        String columns = ParkingChannel.parse(shard.channel()).isPresent() ? OF_FINISHED_COPY : ALL;
+        return found + remove(WAITING, columns, waiting, history) + remove(PENDING, ALL, pending, history);
+    }
+
+    private int remove(String table, String columns, List<Row> events, boolean history) throws SQLException {
+        if (events.isEmpty()) {
+            return 0;
+        }
+        Fragment where = EventTable.select(sql, dialect, shard, events);
+        return history ? dialect.moveToHistory(sql, table, columns, where) : dialect.delete(sql, table, where);
+    }
+
+    /** Schedules a retry of an event or quarantines it, and blocks its aggregate. */
+    private void fail(Failed failed) throws SQLException {
+        Row row = (Row) failed.claimed();
+        if (row.isOrdered() && blocked.isHeldByAnother(row)) {
+            return;
+        }
+        if (moveFailed(failed, row) && row.isOrdered() && !blocked.hasSkippedLater(row)) {
+            boolean held = failed.retryAfter().isPresent() || failed.hold();
+            blocked.block(row, held);
+            if (!held) {
+                // Its successors are published now. If a crash undid the skip, the event would follow them.
+                dialect.makeDurable(sql);
+                unblocked.add(row.aggregate());
+            }
+        }
+    }
+
+    private boolean moveFailed(Failed failed, Row row) throws SQLException {
+        UUID id = row.event().id();
+        boolean running = failed.kind().equals(Failed.RUNNING);
+        List<@Nullable Object> failure = new ArrayList<>(List.of(
+                row.attempts() + (failed.counts() ? 1 : 0),
+                Texts.storable(failed.kind(), MAX_KIND),
+                Texts.storable(failed.error(), MAX_ERROR)));
+        // A reservation is part of a call that may succeed, and must not cost it another statement.
+        String trace = running ? "" : trace();
+        if (!trace.isEmpty()) {
+            failure.add(StackTraces.storable(row.stackTrace()));
+        }
+        String values = ", " + Sql.repeat("?", failure.size());
+        if (failed.retryAfter().isEmpty()) {
+            return quarantine(table(row), id, Fragment.of(columns(row) + values, failure.toArray()), trace);
+        }
+        long delay = failed.retryAfter().get().toMillis();
+        String reason = row.isReplay() ? Waiting.REPLAY : running ? Waiting.RUNNING : Waiting.RETRY;
+        failure.addAll(0, List.of(reason, delay));
+        if (row.isWaiting()) {
+            String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
+                    + ", attempts = ?, error_kind = ?, error = ?" + (trace.isEmpty() ? "" : trace + " = ?")
+                    + " WHERE id = ?";
+            failure.add(id);
+            boolean found = sql.update(update, failure.toArray()) > 0;
+            if (found && running) {
+                ReplayQueue.postponeSuccessors(sql, row, delay);
+            }
+            return found;
+        }
+        String insert = intoWaiting(trace) + columns(row) + ", ?, " + dialect.later() + values;
+        return move(PENDING, id, Fragment.of(insert, failure.toArray()), "");
+    }
+
+    /** What to append to a list of columns that ends with the error. */
+    private String trace() throws SQLException {
+        return traces.areKept() ? TRACE : "";
+    }
+
+    /** A replayed copy of the event may be in quarantine already. */
+    private boolean quarantine(String from, UUID id, Fragment values, String trace) throws SQLException {
+        String insert = "INSERT INTO outbox_quarantine (" + ALL + ", attempts, error_kind, error" + trace
+                + ", quarantined_at) SELECT ";
+        return move(from, id, Fragment.of(insert).append(values).append(", CURRENT_TIMESTAMP"), notIn(QUARANTINE));
+    }
+
+    /** Copies one event, if it meets a condition, and deletes the original. Returns whether it was there. */
+    private boolean move(String from, UUID id, Fragment insert, String and) throws SQLException {
+        if (!from.equals(PENDING)) {
+            // An erasure redacts errors without the shard's lock, and a stale copy would undo that.
+            sql.exists(dialect.selectForUpdate(from + " WHERE id = ?"), id);
+        }
+        int copied = sql.update(insert.append(" FROM " + from + " e WHERE id = ?" + and, id));
+        return copied + dialect.delete(sql, from, Fragment.of("id = ?", id)) > 0;
+    }
+
+    /**
+     * Takes a pending event from the relays as if it had failed, provided that it is the first of its aggregate.
+     *
+     * @param retryAfter when to retry it; empty to quarantine it
+     */
+    public void withdraw(UUID id, Optional<Duration> retryAfter) throws SQLException {
+        String query = "SELECT " + ALL + ", " + ClaimReader.Source.EVENTS.extra() + " FROM outbox_event WHERE id = ?"
+                + " AND channel IN (SELECT channel FROM outbox_channel WHERE " + Publisher.RELAY.condition() + ")";
+        List<Row> found = sql.list(new RowReader(dialect, shard), query, id);
+        Row row = BlockedAggregates.UNREAD.applyTo(sql, shard, found).stream()
+                .findFirst()
+                .orElse(null);
+        if (row != null && !row.isHeld() && !(row.isOrdered() && hasPredecessor(row.aggregate(), row.event()))) {
+            fail(new Failed(row, false, "withdrawn", "An operator took it from the relay.", retryAfter, true));
+        }
+    }
+
+    /** Uses the claim's index, since an index by aggregate would slow down every event. */
+    private boolean hasPredecessor(BlockedAggregates.Key key, OutboxEvent event) throws SQLException {
+        String query = "SELECT 1 FROM outbox_event WHERE channel = ? AND shard = ? AND position < ?" + " AND "
+                + AggregateClause.TYPE_AND_ID + " AND sequence IS NOT NULL" + dialect.limit(1);
+        return sql.exists(query, shard.channel(), shard.shard(), event.position(), key.type(), key.id());
+    }
+
+    /** Makes a quarantined event due now, for one of the reasons in {@link Waiting}. */
+    public void requeue(UUID id, String reason) throws SQLException {
+        String insert = intoWaiting(trace()) + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error" + trace();
+        move(QUARANTINE, id, Fragment.of(insert, reason), "");
+    }
+
+    /** Makes a waiting event due, also for transactions that began earlier; {@code false} if it was due already. */
+    public boolean makeDue(UUID id) throws SQLException {
+        String update = "UPDATE outbox_waiting SET available_at = LEAST(occurred_at, CURRENT_TIMESTAMP) WHERE id = ?"
+                + " AND (available_at IS NULL OR available_at > CURRENT_TIMESTAMP)";
+        return sql.update(update, id) > 0;
+    }
+
+    /** Deletes a quarantined or waiting event. */
+    public void discard(UUID id, EventState state) throws SQLException {
+        dialect.delete(sql, state == EventState.QUARANTINED ? QUARANTINE : WAITING, Fragment.of("id = ?", id));
+    }
+
+    /**
+     * Lets an aggregate continue without the event that blocks it, which is quarantined if it was waiting.
+     *
+     * @return how many events waited behind it
+     */
+    public Unblocked skip(AggregateKey aggregate, UUID id) throws SQLException {
+        String running = "'" + Failed.RUNNING + "'";
+        String failure = ", attempts, COALESCE(NULLIF(error_kind, " + running + "), 'skipped'), CASE WHEN error_kind = "
+                + running + " THEN 'An operator skipped it during a call.' ELSE COALESCE(error, ?) END";
+        String trace =
+                traces.areKept() ? ", CASE WHEN error_kind <> " + running + " THEN " + StackTraces.COLUMN + " END" : "";
+        quarantine(
+                WAITING,
+                id,
+                Fragment.of(ALL + failure + trace, "An operator skipped it before it was tried."),
+                trace());
+        BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
+        blocked.markSkipped(key);
+        // A queue that has just grown has stale statistics, and must still be read by its index.
+        dialect.prepareSettlement(sql, IDLE_TIMEOUT);
+        return queues.resume(key, blocked);
+    }
+
+    /**
+     * Schedules one copy of each given event published from {@code first} to {@code last}, unless it is in another state
+     * too. Needs no shard lock. Returns the number of copies.
+     */
+    public static int replay(Sql sql, List<UUID> ids, Instant first, Instant last, Instant due) throws SQLException {
+        // COALESCE gives the parameter a type. The upper bound on d keeps the planner from reading all later history.
+        String insert = INTO_WAITING + EventColumns.OF_E + ", '" + Waiting.REPLAY
+                + "', COALESCE(?, e.published_at), 0, NULL, NULL"
+                + " FROM outbox_published e WHERE e.published_at >= ? AND e.published_at <= ?" + notIn(PENDING)
+                + notIn(WAITING) + notIn(QUARANTINE)
+                + " AND NOT EXISTS (SELECT 1 FROM outbox_published d WHERE d.id = e.id AND d.published_at >= ?"
+                + " AND d.published_at < ? AND d.published_at < e.published_at)";
+        return sql.update(Fragment.of(insert, due, first, last, first, last).and(Fragment.in("e.id", ids)));
+    }
+
+    private static String notIn(String table) {
+        return " AND NOT EXISTS (SELECT 1 FROM " + table + " o WHERE o.id = e.id)";
+    }
+
+    private static String table(Row row) {
+        return row.isWaiting() ? WAITING : PENDING;
+    }
+
+    /** The columns of a row, with the predecessor that the event was sent with: a replay must name the same one. */
+    private static String columns(Row row) {
+        if (!row.afterLeftOut()) {
+            return ALL;
+        }
+        String previous = Long.toString(row.event().previousSequence().orElseThrow());
+        return EventColumns.select(column -> column.equals("previous_sequence") ? previous : column);
+    }
+}
