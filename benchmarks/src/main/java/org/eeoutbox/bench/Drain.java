@@ -17,7 +17,8 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.BrokerDestination;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayConfig.Policy;
@@ -78,10 +79,10 @@ public final class Drain {
 
     /** Not started; counts what the broker has confirmed. */
     Relay relay(OutboxStore store, AtomicLong sent, Set<String> channels, Map<String, Policy> policies) {
-        Publisher publisher = event -> publish(event, sent);
+        BrokerDestination publisher = event -> publish(event, sent);
         return new Relay(
                 store,
-                publisher,
+                Destinations.all(publisher),
                 channels,
                 new RelayConfig(
                         500,

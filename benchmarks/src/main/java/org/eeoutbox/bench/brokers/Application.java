@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -28,7 +28,7 @@ final class Application implements AutoCloseable {
     private final SeContainer container;
     private final ChannelExtension channels;
     private final RelaySettings settings;
-    private final Publisher publisher;
+    private final Destinations destinations;
     private final OutboxStore store;
 
     Application(OutboxStore store, Map<String, String> channelAttributes) {
@@ -40,7 +40,7 @@ final class Application implements AutoCloseable {
         container = RelayContainer.start(config);
         channels = container.getBeanManager().getExtension(ChannelExtension.class);
         settings = channels.settings().orElseThrow();
-        publisher = channels.publisher(container.getBeanManager().createInstance());
+        destinations = channels.destinations(container.getBeanManager().createInstance());
     }
 
     /** Starts a relay and returns the nanoseconds until it has settled this many events. */
@@ -74,7 +74,7 @@ final class Application implements AutoCloseable {
                     () -> ThreadLocalRandom.current().nextDouble(),
                     channels.classifier(container.getBeanManager().createInstance()),
                     List.of(progress));
-            relay = new Relay(store, publisher, Set.of(Backlog.CHANNEL), settings.relay(), runtime);
+            relay = new Relay(store, destinations, Set.of(Backlog.CHANNEL), settings.relay(), runtime);
             relay.start();
         }
 

@@ -8,7 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.BrokerDestination;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -65,8 +66,8 @@ public class EngineBenchmark {
         store = new MemoryStore(CHANNEL, SHARDS, EVENTS, aggregates);
         broker = Executors.newSingleThreadExecutor();
         // Answers come on another thread, as those of a broker's client do.
-        Publisher publisher = event -> CompletableFuture.runAsync(() -> {}, broker);
-        relay = new Relay(store, publisher, Set.of(CHANNEL), config(), runtime());
+        BrokerDestination publisher = event -> CompletableFuture.runAsync(() -> {}, broker);
+        relay = new Relay(store, Destinations.all(publisher), Set.of(CHANNEL), config(), runtime());
         relay.start();
     }
 

@@ -14,13 +14,19 @@ import org.eeoutbox.spi.broker.BoundChannel;
 record BrokerFailures(BoundChannel channel) {
 
     Trouble classify(Iterable<FailureClassifier> own, OutboxEvent event, Throwable cause) {
+        Trouble trouble = byApplication(own, event, cause);
+        return trouble == Trouble.UNKNOWN ? known(unwrap(cause)).orElse(trouble) : trouble;
+    }
+
+    /** Only these rules apply to a local consumer's exception. */
+    static Trouble byApplication(Iterable<FailureClassifier> own, OutboxEvent event, Throwable cause) {
         for (FailureClassifier each : own) {
             Trouble trouble = each.classify(event, cause);
             if (trouble != Trouble.UNKNOWN) {
                 return trouble;
             }
         }
-        return known(unwrap(cause)).orElse(Trouble.UNKNOWN);
+        return Trouble.UNKNOWN;
     }
 
     /** The first cause that is recognised; failing that, the first that is not the wrapper of SmallRye's retries. */
@@ -36,7 +42,7 @@ record BrokerFailures(BoundChannel channel) {
     }
 
     private Optional<Trouble> known(Throwable cause) {
-        if (cause instanceof Destinations.UnavailableException) {
+        if (cause instanceof CircuitBreakers.UnavailableException) {
             return Optional.of(Trouble.DESTINATION);
         }
         boolean disconnected = cause instanceof IOException || cause instanceof CancelledChannelException;

@@ -18,6 +18,7 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,9 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
 import org.eeoutbox.relay.consumer.ConsumerLog;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.StreamHolder;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.MessagingDefaults;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -204,14 +205,10 @@ public class ChannelExtension implements Extension {
      * The broker-specific side of a channel.
      *
      * @param channel one of {@link #channels()}, or a consumer's own
-     * @return what its binding has returned
+     * @return what its binding has returned; empty for a local channel
      */
-    public BoundChannel bound(String channel) {
-        return plan.channel(channel)
-                .outgoing()
-                .orElseGet(() -> ChannelPlan.Outgoing.local(channel))
-                .settings()
-                .bound();
+    public Optional<BoundChannel> bound(String channel) {
+        return plan.channel(channel).broker().map(ChannelSettings::bound);
     }
 
     /**
@@ -245,14 +242,19 @@ public class ChannelExtension implements Extension {
      * The way out.
      *
      * @param beans where to find the emitters
-     * @return a new publisher for the channels that have a connector
+     * @return new destinations for the channels that have a connector
      */
-    public Publisher publisher(Instance<Object> beans) {
-        ChannelPublisher publisher = plan.relay()
-                .map(settings -> ChannelPublisher.of(plan.brokers(), settings, beans, direct))
-                .orElse(new ChannelPublisher(Map.of()));
-        senders.addAll(publisher.senders().values());
-        return publisher;
+    public Destinations destinations(Instance<Object> beans) {
+        Map<String, ChannelSender> opened = new HashMap<>();
+        for (ChannelSettings channel : plan.brokers()) {
+            RelaySettings settings = plan.relay().orElseThrow();
+            ChannelConnector connector = new ChannelConnector(
+                    channel, beans, direct.sink(channel.name()).orElse(null));
+            ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
+            opened.put(channel.name(), new ChannelSender(channel, settings.source(), connector, buffer));
+        }
+        senders.addAll(opened.values());
+        return Destinations.of(opened);
     }
 
     /** Connects the application's typed consumers. */
@@ -270,9 +272,9 @@ public class ChannelExtension implements Extension {
         return plan.channel(channel).isLocal();
     }
 
-    /** The dispatcher for all typed and local consumers. */
-    public Dispatcher dispatcher(Instance<Object> beans) {
-        return wiring.dispatcher(beans);
+    /** All typed and local consumers. */
+    public ConsumerRegistry registry(Instance<Object> beans) {
+        return wiring.registry(beans);
     }
 
     /**
@@ -283,6 +285,8 @@ public class ChannelExtension implements Extension {
      */
     public FailureClassifier classifier(Instance<Object> beans) {
         Instance<FailureClassifier> own = beans.select(FailureClassifier.class);
-        return (event, cause) -> new BrokerFailures(bound(event.channel())).classify(own, event, cause);
+        return (event, cause) -> bound(event.channel())
+                .map(broker -> new BrokerFailures(broker).classify(own, event, cause))
+                .orElseGet(() -> BrokerFailures.byApplication(own, event, cause));
     }
 }

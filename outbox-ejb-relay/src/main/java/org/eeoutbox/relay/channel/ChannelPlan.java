@@ -7,7 +7,6 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.IncomingChannel;
-import org.eeoutbox.relay.delivery.local.LocalChannel;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,11 +35,10 @@ record ChannelPlan(
         DIRECT
     }
 
-    record Outgoing(Transport transport, ChannelSettings settings) {
+    /** How the relay serves a channel. A local one has no settings. */
+    record Outgoing(Transport transport, Optional<ChannelSettings> settings) {
 
-        static Outgoing local(String channel) {
-            return new Outgoing(Transport.LOCAL, new ChannelSettings(channel, "local", new LocalChannel()));
-        }
+        static final Outgoing LOCAL = new Outgoing(Transport.LOCAL, Optional.empty());
     }
 
     /** A channel that the outbox has no part in. */
@@ -73,7 +71,7 @@ record ChannelPlan(
 
     /** Empty unless this node's relay publishes the channel to a broker. */
     Optional<ChannelSettings> broker() {
-        return outgoing.filter(each -> each.transport() != Transport.LOCAL).map(Outgoing::settings);
+        return outgoing.flatMap(Outgoing::settings);
     }
 
     /** The effective attributes of its outgoing and incoming messaging channels. */

@@ -132,12 +132,13 @@ final class ChannelPlanner {
                     + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
         }
         keys.requireNoLostConnector(name);
-        return plan.with(plan.isLocal() ? Outgoing.local(name) : toBroker(reader.read(name)));
+        return plan.with(plan.isLocal() ? Outgoing.LOCAL : toBroker(reader.read(name)));
     }
 
     private Outgoing toBroker(ChannelSettings settings) {
         return new Outgoing(
-                facts.messaging().isDirect(settings.connector()) ? Transport.DIRECT : Transport.EMITTER, settings);
+                facts.messaging().isDirect(settings.connector()) ? Transport.DIRECT : Transport.EMITTER,
+                Optional.of(settings));
     }
 
     /**
@@ -176,7 +177,7 @@ final class ChannelPlanner {
     }
 
     private void requireEnabled(Outgoing outgoing) {
-        ChannelProperties channel = outgoing.settings().properties(config);
+        ChannelProperties channel = outgoing.settings().orElseThrow().properties(config);
         if (outgoing.transport() == Transport.DIRECT && !channel.isEnabled()) {
             throw ConfigReader.invalid(
                     channel.prefix() + "enabled",
@@ -191,13 +192,14 @@ final class ChannelPlanner {
             throw new OutboxConfigurationException("The channel '" + name + "' has the name that a consumer's"
                     + " parked events need. Rename the channel or the consumer.");
         }
-        channels.put(name, plan.with(Outgoing.local(name)));
+        channels.put(name, plan.with(Outgoing.LOCAL));
     }
 
     private RelaySettings relaySettings(Map<String, ChannelPlan> channels) {
         Map<String, Outgoing> relayed = outgoingOf(channels);
         Duration longestDelivery = relayed.values().stream()
-                .map(each -> each.settings().deliveryTimeout())
+                .flatMap(each -> each.settings().stream())
+                .map(ChannelSettings::deliveryTimeout)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         return RelaySettings.read(config, relayed.keySet(), longestDelivery);

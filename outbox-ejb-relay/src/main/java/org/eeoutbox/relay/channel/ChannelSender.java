@@ -11,13 +11,14 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes on one channel, and replaces a connection that is cancelled, stalled or broken. Thread-safe. */
 @NullMarked
-final class ChannelSender {
+final class ChannelSender implements BrokerDestination {
 
     private static final CompletionStage<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -25,7 +26,7 @@ final class ChannelSender {
     private final CloudEventAttributes cloudEvent;
     private final ChannelConnector connector;
     private final ConnectorBuffer firstBuffer;
-    private final @Nullable Destinations destinations;
+    private final @Nullable CircuitBreakers breakers;
     private volatile @Nullable Connection current;
 
     /** Stays open until the next replacement, since it may still ack what it has. */
@@ -38,34 +39,38 @@ final class ChannelSender {
         this.cloudEvent = new CloudEventAttributes(source);
         this.connector = connector;
         this.firstBuffer = firstBuffer;
-        this.destinations = channel.bound()
+        this.breakers = channel.bound()
                 .template()
                 .filter(template -> !template.isConstant())
-                .map(template -> new Destinations(channel.bound(), template, System::nanoTime))
+                .map(template -> new CircuitBreakers(channel.bound(), template, System::nanoTime))
                 .orElse(null);
     }
 
-    CompletionStage<Void> send(OutboxEvent event) {
+    @Override
+    public CompletionStage<Void> publish(OutboxEvent event) {
         return route(event, cloudEvent);
     }
 
-    CompletionStage<Void> replay(OutboxEvent event) {
+    @Override
+    public CompletionStage<Void> replay(OutboxEvent event) {
         return route(event, cloudEvent.forReplay());
     }
 
     /** Nothing orders the sends to different destinations, and each needs its own circuit breaker. */
-    boolean pipelines() {
-        return destinations == null && channel.bound().pipelines();
+    @Override
+    public boolean pipelines() {
+        return breakers == null && channel.bound().pipelines();
     }
 
-    List<CompletionStage<Void>> sendAll(List<OutboxEvent> events) {
+    @Override
+    public List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
         return usableConnection().sendAll(events);
     }
 
     private CompletionStage<Void> route(OutboxEvent event, CloudEventAttributes attributes) {
-        return destinations == null
+        return breakers == null
                 ? transmit(event, attributes)
-                : destinations.send(event, routed -> transmit(routed, attributes));
+                : breakers.send(event, routed -> transmit(routed, attributes));
     }
 
     private CompletionStage<Void> transmit(OutboxEvent event, CloudEventAttributes attributes) {
@@ -88,7 +93,8 @@ final class ChannelSender {
     }
 
     /** A stuck client causes no further sends, so it has to be found from outside. */
-    synchronized void heartbeat() {
+    @Override
+    public synchronized void heartbeat() {
         Connection stuck = current;
         if (stuck != null && !closed && connector.inspect() && replace(stuck)) {
             previous = null;

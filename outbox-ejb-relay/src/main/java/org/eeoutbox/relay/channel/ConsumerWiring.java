@@ -14,7 +14,7 @@ import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.engine.WorkerThreads;
@@ -31,7 +31,7 @@ public final class ConsumerWiring {
     private final DeploymentFacts facts;
     private final ConsumerBeans consumers;
     private final DirectChannels direct;
-    private @Nullable Dispatcher dispatcher;
+    private @Nullable ConsumerRegistry registry;
 
     ConsumerWiring(DeploymentPlan plan, DeploymentFacts facts, ConsumerBeans consumers, DirectChannels direct) {
         this.plan = plan;
@@ -40,12 +40,12 @@ public final class ConsumerWiring {
         this.direct = direct;
     }
 
-    /** The dispatcher for all typed consumers. */
-    public synchronized Dispatcher dispatcher(Instance<Object> beans) {
-        if (dispatcher == null) {
-            dispatcher = consumers.dispatcher(plan.consumers(), facts.consumers(), beans, facts.config());
+    /** All typed consumers. */
+    public synchronized ConsumerRegistry registry(Instance<Object> beans) {
+        if (registry == null) {
+            registry = consumers.registry(plan.consumers(), facts.consumers(), beans, facts.config());
         }
-        return dispatcher;
+        return registry;
     }
 
     /** A new engine that has no subscription and is not started; empty if there is no typed consumer. */
@@ -61,7 +61,7 @@ public final class ConsumerWiring {
         Instance<Parking> bean = beans.select(Parking.class);
         Parking parking = parks ? bean.get() : null;
         return Optional.of(
-                new DeliveryEngine(dispatcher(beans), parking == null ? bean::get : () -> parking, defaults, threads));
+                new DeliveryEngine(registry(beans), parking == null ? bean::get : () -> parking, defaults, threads));
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */

@@ -58,7 +58,7 @@ record DeploymentPlan(
         return channels.values().stream()
                 .flatMap(each -> each.outgoing().stream())
                 .filter(each -> each.transport() == transport)
-                .map(ChannelPlan.Outgoing::settings)
+                .flatMap(each -> each.settings().stream())
                 .toList();
     }
 

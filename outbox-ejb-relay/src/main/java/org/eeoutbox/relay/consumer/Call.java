@@ -1,16 +1,34 @@
 package org.eeoutbox.relay.consumer;
 
+import java.util.Optional;
+import java.util.function.Function;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
 
 /**
- * One call of a consumer method.
+ * One call of a consumer method, which is made at most once.
  *
  * @param channel as {@code @Incoming} names it
  * @param consumer the name in {@code @Idempotent}, or else the simple name of the bean's class
  * @param method the names of the bean's class and the method
+ * @param body decodes the payload and calls the bean
  */
-public record Call(String channel, String consumer, String method, Envelope event, CallOutcome outcome) {
+public record Call(
+        String channel,
+        String consumer,
+        String method,
+        Envelope event,
+        CallOutcome outcome,
+        Function<TenantScope, Optional<Throwable>> body) {
+
+    /**
+     * Makes the call, as the tenant and in a request context.
+     *
+     * @return the failure, redacted if the event is encrypted; also an {@code Error}, which must not end the channel
+     */
+    public Optional<Throwable> run(TenantScope tenant) {
+        return body.apply(tenant);
+    }
 
     /** The event's id, for messages. */
     public String eventId() {

@@ -22,7 +22,10 @@ import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.tenant.AfterBeginException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,8 +119,55 @@ record ConsumerBean(
                         + consumer.beanClass().getSimpleName() + ", and call super");
     }
 
+    /** The body of a {@link Call}. */
+    Optional<Throwable> call(
+            ConsumerContext application,
+            EventSelector.Choice choice,
+            Envelope event,
+            CallOutcome outcome,
+            Attempt attempt,
+            TenantScope tenant) {
+        try {
+            tenant.call(() -> application.requests().within(() -> {
+                Object payload = payload(application, choice, event);
+                CurrentDelivery delivery =
+                        new CurrentDelivery(consumer.signature(), event.metadata(), outcome, attempt.request());
+                invoke(application.beans(), application.support(), payload, delivery, attempt);
+                return true;
+            }));
+            return Optional.empty();
+        } catch (Throwable e) {
+            // After a timeout or a nack, what the method throws is only a consequence.
+            Throwable failure = blameTenant(outcome.failure().orElse(e));
+            return Optional.of(application.redaction().of(event.metadata(), failure));
+        }
+    }
+
+    /** A transaction that cannot be prepared is like a tenant that cannot be entered. */
+    private static Throwable blameTenant(Throwable failure) {
+        return Causes.of(failure)
+                .filter(AfterBeginException.class::isInstance)
+                .findFirst()
+                .<Throwable>map(hook -> new TenantException(String.valueOf(hook.getMessage()), hook.getCause()))
+                .orElse(failure);
+    }
+
+    /** Counts a failure that the inbox does not see, because it comes before the call. */
+    private @Nullable Object payload(ConsumerContext application, EventSelector.Choice choice, Envelope event) {
+        try {
+            return application.decoder().decode(event, choice.javaType(), choice.version());
+        } catch (RuntimeException e) {
+            Optional<EventSelector.Choice> base = selector.fallback(choice, event.metadata());
+            if (base.isPresent()) {
+                return payload(application, base.get(), event);
+            }
+            consumer.idempotentName().ifPresent(application.support()::failed);
+            throw e;
+        }
+    }
+
     /** Returns if the call has succeeded, and leaves nothing of it on the thread. */
-    void call(
+    private void invoke(
             BeanManager beans,
             ConsumerSupport support,
             @Nullable Object payload,
@@ -135,7 +185,7 @@ record ConsumerBean(
                 requireInterception(beans, bean, instance);
             }
             DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
-            Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery, attempt);
+            @Nullable Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery, attempt);
             Object result = delivery.call(() -> target.invoke(instance, arguments));
             if (single && support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
@@ -160,13 +210,15 @@ record ConsumerBean(
         }
     }
 
-    private Object[] arguments(@Nullable Object argument, CurrentDelivery delivery, Attempt attempt) {
-        return Arrays.stream(consumer.method().getParameterTypes())
-                .map(type -> type == EventMetadata.class
-                        ? attempt.describe(
-                                delivery.metadata(), delivery.outcome().shared())
-                        : argument)
-                .toArray();
+    private @Nullable Object[] arguments(@Nullable Object argument, CurrentDelivery delivery, Attempt attempt) {
+        Class<?>[] types = consumer.method().getParameterTypes();
+        @Nullable Object[] arguments = new Object[types.length];
+        for (int i = 0; i < types.length; i++) {
+            arguments[i] = types[i] == EventMetadata.class
+                    ? attempt.describe(delivery.metadata(), delivery.outcome().shared())
+                    : argument;
+        }
+        return arguments;
     }
 
     /** Operators see the outermost exception, so it should be the consumer's own. */

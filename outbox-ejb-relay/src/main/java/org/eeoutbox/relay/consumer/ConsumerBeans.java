@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -108,24 +107,14 @@ public final class ConsumerBeans {
                         each -> each.consumer().consumerName(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Creates a dispatcher for the refined plans. */
-    public Dispatcher dispatcher(
+    /** Creates the consumers of the refined plans. */
+    public ConsumerRegistry registry(
             List<ConsumerPlan> refined, ConsumerFacts facts, Instance<Object> beans, Config config) {
-        Map<String, Dispatcher.Consumers> channels = new TreeMap<>();
-        for (ConsumerPlan plan : refined) {
-            ChannelDeserializer deserializer = plan.incoming()
-                    .flatMap(IncomingChannel::deserializer)
-                    .map(setup -> new ChannelDeserializer(plan.channel(), setup.factory()))
-                    .orElse(null);
-            channels.put(
-                    plan.channel(),
-                    new Dispatcher.Consumers(
-                            plan.settings(),
-                            plan.retries(),
-                            plan.source() == ConsumerPlan.Source.LOCAL,
-                            byName(plan.channel()),
-                            deserializer));
-        }
-        return new Dispatcher(channels, new Declarations(refined, facts, config), beans, config);
+        return new ConsumerRegistry(
+                refined,
+                this::byName,
+                new Declarations(refined, facts, config),
+                ConsumerContext.of(beans, config),
+                config);
     }
 }

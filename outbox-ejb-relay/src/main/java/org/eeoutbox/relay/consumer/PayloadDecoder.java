@@ -136,6 +136,11 @@ final class PayloadDecoder {
                 .orElse(event);
     }
 
+    boolean isGenerated(Type type) {
+        return !formats.all().isEmpty()
+                && formats.ofGenerated(ConsumerMethod.raw(type)).isPresent();
+    }
+
     boolean isEncrypted(EventMetadata event) {
         String contentType = event.attribute("datacontenttype").orElse("");
         return contentType.equalsIgnoreCase(AesGcmProtector.CONTENT_TYPE)

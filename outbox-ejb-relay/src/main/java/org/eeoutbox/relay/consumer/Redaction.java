@@ -4,13 +4,19 @@ import java.util.List;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadProtector;
 
 /** Decides which failures may quote a decrypted payload. */
 record Redaction(List<PayloadProtector> protectors) {
 
-    boolean appliesTo(EventMetadata event, Throwable failure) {
+    /** The failure, without its messages if they may quote the event. */
+    Throwable of(EventMetadata event, Throwable failure) {
+        return appliesTo(event, failure) ? RedactedException.of(failure) : failure;
+    }
+
+    private boolean appliesTo(EventMetadata event, Throwable failure) {
         String contentType = event.attribute("datacontenttype").orElse("");
         return protectors.stream().anyMatch(each -> each.contentType().equalsIgnoreCase(contentType))
                 && !isOwnDiagnosis(failure);

@@ -26,23 +26,25 @@ import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.batch.BatchDelivery;
 import org.eeoutbox.relay.delivery.broker.ChannelSubscriber;
-import org.eeoutbox.relay.delivery.call.Caller;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.call.Judge;
+import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
-import org.eeoutbox.relay.delivery.local.LocalPublisher;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.eeoutbox.spi.ShardId;
@@ -71,7 +73,7 @@ public final class DeliveryEngine {
         }
     }
 
-    private final Dispatcher dispatcher;
+    private final ConsumerRegistry registry;
     private final Routes routes;
     private final WorkerThreads threads;
     private final Map<String, Scheduler> schedulers = new HashMap<>();
@@ -87,47 +89,50 @@ public final class DeliveryEngine {
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
-    public DeliveryEngine(Dispatcher dispatcher, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
-        this.dispatcher = dispatcher;
-        this.routes = new Routes(dispatcher, parking, false);
+    public DeliveryEngine(
+            ConsumerRegistry registry, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
+        this.registry = registry;
+        this.routes = new Routes(registry, parking, false);
         this.threads = threads;
-        dispatcher.channels().forEach(channel -> add(channel, defaults));
+        Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true);
+        for (ConsumerChannel channel : registry.channels()) {
+            add(new ChannelDeliveries(channel, routes, judge, observers, this::parked), defaults);
+        }
     }
 
-    private void add(String channel, Defaults defaults) {
-        ConsumerSettings settings = dispatcher.settings(channel);
-        boolean local = dispatcher.isLocal(channel);
+    private void add(ChannelDeliveries events, Defaults defaults) {
+        String channel = events.channel().name();
+        ConsumerSettings settings = events.channel().settings();
+        boolean local = events.channel().isLocal();
         int concurrency = settings.concurrency().orElse(local ? defaults.localConcurrency() : 1);
-        Caller caller = new Caller(dispatcher, channel, routes, observers, () -> stopping);
-        ChannelDeliveries events =
-                new ChannelDeliveries(channel, dispatcher, caller, routes, Hold.of(dispatcher, channel, this::parked));
         StoreGate gate = new StoreGate(settings, System::nanoTime, routes::forgetIfRetired);
         Scheduler scheduler = new Scheduler(
                 settings,
                 new CallThreads(concurrency, settings.spareThreads(), threads),
                 System::nanoTime,
-                BatchDelivery.of(dispatcher, events),
+                BatchDelivery.of(events, registry.support()),
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, System::nanoTime) : gate);
         schedulers.put(channel, scheduler);
         deliveries.put(channel, events);
         if (local) {
             var consumers = new LocalDestination.Consumers(
-                    row -> events.local(row, defaults.source()), dispatcher::whyUnknown, /* batches= */ true);
+                    row -> events.local(row, defaults.source()), events.channel()::whyUnknown, /* batches= */ true);
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }
-        for (String consumer : dispatcher.consumers(channel)) {
-            String own = Parking.channel(channel, consumer);
+        for (Recipient consumer : events.recipients()) {
+            String own = Parking.channel(channel, consumer.name());
             // Without parking, it can still be asked to reprocess an event of the history, unless its channel's name is
             // taken.
-            if (events.holds().containsKey(consumer)
+            if (settings.parks()
                     || (defaults.relayed().contains(channel)
                             && !defaults.relayed().contains(own))) {
                 var consumers = new LocalDestination.Consumers(
-                        row -> events.parked(row, consumer, defaults.source(), recorded -> true),
-                        copy -> events.whyUnknown(consumer, copy),
+                        row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
+                        copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
                         /* batches= */ false);
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
-                served.add(new ServedConsumer(channel, consumer, dispatcher.isIdempotent(channel, consumer)));
+                served.add(new ServedConsumer(
+                        channel, consumer.name(), consumer.consumer().isIdempotent()));
             }
         }
     }
@@ -145,25 +150,34 @@ public final class DeliveryEngine {
         ofStore.ifPresent(all -> requireNonNull(all.get(shard.channel())).stored(shard));
     }
 
-    /** Adds the default store's local channels and those of its parked events to the publisher of the other channels. */
-    public Publisher publisher(Publisher brokers) {
-        return new LocalPublisher(brokers, Map.copyOf(destinations), List.copyOf(served));
+    /** Adds the default store's local channels and those of its parked events to the destinations of the other channels. */
+    public Destinations destinations(Destinations brokers) {
+        return join(brokers, destinations);
+    }
+
+    private Destinations join(Destinations brokers, Map<String, LocalDestination> local) {
+        return new Destinations(
+                channel -> local.containsKey(channel)
+                        ? local.get(channel)
+                        : brokers.byChannel().apply(channel),
+                List.copyOf(served),
+                event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
     }
 
     /**
-     * The same for any store. All stores share each channel's threads and capacity. It replaces an earlier publisher for a
+     * The same for any store. All stores share each channel's threads and capacity. It replaces the earlier destinations of a
      * listed store of that name, and does not block.
      */
-    public Publisher publisher(Publisher brokers, Store store) {
+    public Destinations destinations(Destinations brokers, Store store) {
         if (store.name().equals(Tenants.DEFAULT_STORE)) {
-            return publisher(brokers);
+            return destinations(brokers);
         }
         Tables tables = routes.tablesOf(store);
         Map<String, LocalDestination> own = new HashMap<>();
         destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables)));
         Listed added = new Listed(store, Map.copyOf(own));
         Optional.ofNullable(listed.put(store.name(), added)).ifPresent(Listed::close);
-        return new LocalPublisher(brokers, added.destinations(), List.copyOf(served));
+        return join(brokers, added.destinations());
     }
 
     /** Releases the channels of a listed store whose relay has stopped, and interrupts the calls that it has left behind. */
@@ -185,14 +199,11 @@ public final class DeliveryEngine {
             String channel,
             org.reactivestreams.Publisher<? extends Message<?>> stream,
             Function<Message<?>, @Nullable Assignment> assignments) {
-        var consumers = new ChannelSubscriber.Consumers(
-                message -> dispatcher
-                        .foreign(channel)
-                        .identify(dispatcher.support().read(message)),
-                arrivals(requireNonNull(deliveries.get(channel))),
-                () -> dispatcher.reportFailure(channel));
-        var subscriber = new ChannelSubscriber(
-                dispatcher.settings(channel), requireNonNull(schedulers.get(channel)), consumers, assignments);
+        ChannelDeliveries events = requireNonNull(deliveries.get(channel));
+        ConsumerChannel own = events.channel();
+        var consumers = new ChannelSubscriber.Consumers(own::read, arrivals(events), own::reportFailure);
+        var subscriber =
+                new ChannelSubscriber(own.settings(), requireNonNull(schedulers.get(channel)), consumers, assignments);
         subscribers.add(subscriber);
         subscriber.subscribeTo(stream);
     }
@@ -218,7 +229,12 @@ public final class DeliveryEngine {
 
     /** The names of each channel's consumers. */
     public Map<String, List<String>> consumers() {
-        return dispatcher.channels().stream().collect(Collectors.toMap(channel -> channel, dispatcher::consumers));
+        return registry.channels().stream()
+                .collect(Collectors.toMap(
+                        ConsumerChannel::name,
+                        channel -> channel.consumers().stream()
+                                .map(TypedConsumer::name)
+                                .toList()));
     }
 
     /** The calls that have outlasted their channel's {@code slow-after}, the longest first. */
@@ -265,7 +281,7 @@ public final class DeliveryEngine {
             subscribers.forEach(subscriber -> subscriber.awaitDrained(deadline));
             schedulers.values().forEach(Scheduler::stop);
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
-            dispatcher.closeDeserializers();
+            registry.channels().forEach(ConsumerChannel::close);
         }
     }
 }

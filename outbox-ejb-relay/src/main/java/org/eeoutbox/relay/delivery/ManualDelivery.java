@@ -3,29 +3,31 @@ package org.eeoutbox.relay.delivery;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.relay.consumer.Dispatcher;
-import org.eeoutbox.relay.delivery.call.Caller;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.LocalRow;
-import org.eeoutbox.relay.delivery.local.LocalNacks;
+import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.Watch;
-import org.eeoutbox.relay.engine.ConsumerNack;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
@@ -34,7 +36,7 @@ import org.eeoutbox.spi.OutboxStore.Claimed;
  */
 public final class ManualDelivery {
 
-    private record Parked(ChannelDeliveries deliveries, String consumer) {}
+    private record Parked(ChannelDeliveries deliveries, Recipient consumer) {}
 
     /** Postpones a row until the kit makes it due. */
     private static final Duration NEVER = Duration.ofDays(1);
@@ -44,15 +46,19 @@ public final class ManualDelivery {
     private final Map<String, Parked> parked = new HashMap<>();
 
     /** Unless {@code parks} is set, a channel with {@code on-failure=park} fails like any other. */
-    public ManualDelivery(Dispatcher dispatcher, Supplier<Parking> parking, boolean parks) {
-        Routes routes = new Routes(dispatcher, parking, true);
+    public ManualDelivery(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
+        Routes routes = new Routes(registry, parking, true);
+        Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
         this.store = routes.defaultStore();
-        for (String channel : dispatcher.channels()) {
-            Map<String, Hold> holds = Hold.of(dispatcher, channel, (name, shard) -> {});
-            ChannelDeliveries events = new ChannelDeliveries(
-                    channel, dispatcher, Caller.once(dispatcher, channel, routes), routes, parks ? holds : Map.of());
-            deliveries.put(channel, events);
-            holds.forEach((consumer, hold) -> parked.put(hold.channel(), new Parked(events, consumer)));
+        for (ConsumerChannel channel : registry.channels()) {
+            ChannelDeliveries events =
+                    new ChannelDeliveries(channel, routes, judge, List.of(), parks ? (name, shard) -> {} : null);
+            deliveries.put(channel.name(), events);
+            if (channel.settings().parks()) {
+                events.recipients()
+                        .forEach(each ->
+                                parked.put(Parking.channel(channel.name(), each.name()), new Parked(events, each)));
+            }
         }
     }
 
@@ -64,19 +70,22 @@ public final class ManualDelivery {
     /** Delivers an event that has no row in the outbox, to a channel that has consumers. */
     public Optional<Throwable> received(String channel, Envelope event) {
         ChannelDeliveries target = of(channel);
-        return LocalNacks.reported(run(target.received(() -> target.identify(event))))
+        return run(target.received(() -> target.channel().identify(event)))
+                .failure()
                 .map(Failure::cause);
     }
 
     /** Delivers a row that the relay has claimed: a local event, or a parked copy. The kit skips every wait. */
-    public Optional<ConsumerNack> claimed(Claimed claimed, String source) {
+    public SendResult claimed(Claimed claimed, String source) {
         LocalRow row = new LocalRow(claimed, store, EmptyQueues.unknown());
         String channel = claimed.event().channel();
         Parked copy = parked.get(channel);
         Delivery delivery = copy == null
                 ? of(channel).local(row, source)
-                : copy.deliveries().parked(row, copy.consumer(), source, recorded -> recorded.kind() != Kind.WAIT);
-        return LocalNacks.of(run(delivery), /* inOwnStore= */ true).map(nack -> nack.delayedBy(NEVER));
+                : new CopyDelivery(
+                        copy.deliveries(), copy.consumer(), row, source, recorded -> recorded.kind() != Kind.WAIT);
+        SendResult result = run(delivery).toResult();
+        return result instanceof SendResult.Decided nack ? nack.delayedBy(NEVER) : result;
     }
 
     private ChannelDeliveries of(String channel) {
@@ -84,14 +93,15 @@ public final class ManualDelivery {
     }
 
     /** No queue drains meanwhile, so a delivery that is only postponed runs again at once, until it is parked. */
-    private static Collection<Action> run(Delivery delivery) {
-        Collection<Action> actions;
+    private static Action run(Delivery delivery) {
+        Action action;
         do {
-            actions = delivery.run(Watch.NONE, Set.of()).values();
-        } while (!actions.isEmpty() && actions.stream().allMatch(action -> action.is(Action.Type.POSTPONE)));
-        if (actions.stream().anyMatch(action -> action.is(Action.Type.RELEASE))) {
+            delivery.all().forEach(Entry::makeDue);
+            action = delivery.run(Watch.NONE);
+        } while (action.is(Action.Type.POSTPONE));
+        if (action.is(Action.Type.RELEASE)) {
             throw new IllegalStateException("The event was removed or changed during its delivery.");
         }
-        return actions;
+        return action;
     }
 }

@@ -3,10 +3,8 @@ package org.eeoutbox.relay.delivery;
 import jakarta.enterprise.inject.Instance;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
@@ -19,9 +17,8 @@ import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.Requests;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
-import org.eeoutbox.relay.engine.Destination;
-import org.eeoutbox.relay.engine.Publisher;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * otherwise reach brokers and run as the original's tenant, even after the original has cancelled them. The default store
  * needs no such check, since it holds events of any tenant by design. Thread-safe.
  */
-public final class OwnTenants implements Publisher {
+public final class OwnTenants {
 
     private static final LogMessage KEPT = () -> new LogMessage.Definition(
             "org.eeoutbox.relay", 360, Level.WARNING, "Event %s of channel '%s' is kept and not published. %s");
@@ -41,37 +38,42 @@ public final class OwnTenants implements Publisher {
     /** What the application has said about a tenant, and when. */
     private record Answer(Optional<String> whyNotHere, boolean retired, long at) {}
 
-    private final Publisher publisher;
+    private final Destinations destinations;
     private final Store store;
     private final Stores stores;
     private final Requests requests;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    private OwnTenants(Publisher publisher, Store store, Instance<Object> beans) {
-        this.publisher = publisher;
+    private OwnTenants(Destinations destinations, Store store, Instance<Object> beans) {
+        this.destinations = destinations;
         this.store = store;
         this.stores = beans.select(Stores.class).get();
         this.requests = new Requests(beans);
     }
 
-    /** Adds the check to a store's publisher. Does not block. */
-    public static Publisher only(Publisher publisher, Store store, Instance<Object> beans) {
-        return store.name().equals(Tenants.DEFAULT_STORE) ? publisher : new OwnTenants(publisher, store, beans);
+    /** Adds the check to a store's destinations. Does not block. */
+    public static Destinations only(Destinations destinations, Store store, Instance<Object> beans) {
+        return store.name().equals(Tenants.DEFAULT_STORE)
+                ? destinations
+                : destinations.keeping(new OwnTenants(destinations, store, beans)::whyKept);
     }
 
-    @Override
-    public Optional<String> whyWrongStore(OutboxEvent event) {
+    private Optional<Destinations.Kept> whyKept(OutboxEvent event) {
         return TenantNames.of(event.message())
                 .or(() -> ParkedCopy.tenant(event.message()))
                 .map(this::answerFor)
                 .filter(answer -> !isDropped(event, answer))
-                .flatMap(Answer::whyNotHere);
+                .flatMap(Answer::whyNotHere)
+                .map(reason -> new Destinations.Kept(
+                        Failed.WRONG_STORE,
+                        reason,
+                        () -> KEPT.limited(limiter, "", null, event.id(), event.channel(), Log.oneLine(reason))));
     }
 
     /** A retired tenant needs no store. Its events for consumers go on to their delivery, which drops them. */
     private boolean isDropped(OutboxEvent event, Answer answer) {
-        return answer.retired() && destination(event.channel()) instanceof LocalDestination;
+        return answer.retired() && destinations.byChannel().apply(event.channel()) instanceof LocalDestination;
     }
 
     private Answer answerFor(String tenant) {
@@ -117,45 +119,5 @@ public final class OwnTenants implements Publisher {
     private static String fix() {
         return " If this database is a copy, erase that tenant in it (outboxctl erase-tenant). Otherwise correct"
                 + " Tenants.storeOf, or move the tenant's rows to its store.";
-    }
-
-    @Override
-    public void keptInWrongStore(OutboxEvent event, String reason) {
-        KEPT.limited(limiter, "", null, event.id(), event.channel(), Log.oneLine(reason));
-    }
-
-    @Override
-    public CompletionStage<Void> publish(OutboxEvent event) {
-        return publisher.publish(event);
-    }
-
-    @Override
-    public CompletionStage<Void> replay(OutboxEvent event) {
-        return publisher.replay(event);
-    }
-
-    @Override
-    public boolean pipelines(String channel) {
-        return publisher.pipelines(channel);
-    }
-
-    @Override
-    public List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
-        return publisher.publishAll(events);
-    }
-
-    @Override
-    public void heartbeat() {
-        publisher.heartbeat();
-    }
-
-    @Override
-    public List<ServedConsumer> consumers() {
-        return publisher.consumers();
-    }
-
-    @Override
-    public Destination destination(String channel) {
-        return publisher.destination(channel);
     }
 }

@@ -29,7 +29,7 @@ import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.ConsumerRuntime;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.OwnTenants;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.relay.stores.StoreRelay;
 import org.eeoutbox.relay.stores.StoreRelays;
@@ -167,7 +167,7 @@ public abstract class RelayTimer {
     private StoreRelays relays(RelaySettings settings) {
         OutboxStore store = store();
         Instance<Backlog> backlog = beans.select(Backlog.class);
-        Publisher brokers = channels.publisher(beans);
+        Destinations brokers = channels.destinations(beans);
         return new StoreRelays(
                 channels.channels(),
                 settings.relay(),
@@ -181,9 +181,12 @@ public abstract class RelayTimer {
                         Tenants.DEFAULT_STORE,
                         store,
                         backlog.isResolvable() ? backlog.get() : any -> Map.of(),
-                        delivery.map(engine -> engine.publisher(brokers)).orElse(brokers)),
+                        delivery.map(engine -> engine.destinations(brokers)).orElse(brokers)),
                 each -> OwnTenants.only(
-                        delivery.map(engine -> engine.publisher(brokers, each)).orElse(brokers), each, beans),
+                        delivery.map(engine -> engine.destinations(brokers, each))
+                                .orElse(brokers),
+                        each,
+                        beans),
                 each -> delivery.ifPresent(engine -> engine.forget(each)),
                 figures -> watch.over(figures, channels, settings, threads),
                 settings.throttle());

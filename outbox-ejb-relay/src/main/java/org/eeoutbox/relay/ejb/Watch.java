@@ -58,6 +58,7 @@ import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.Rejections;
 import org.eeoutbox.spi.Tenants;
+import org.eeoutbox.spi.broker.BoundChannel;
 
 /**
  * Whoever watches the relay: log, metrics, health, traces. Each is optional, and none that fails keeps the relay from
@@ -161,7 +162,10 @@ class Watch implements RelayStatus {
         Set<String> channels = extension.channels();
         ChannelStates states = store.states();
         Vitals.Surroundings surroundings = new Vitals.Surroundings(
-                System::nanoTime, threads, channel -> extension.bound(channel).probe(), settings.heartbeat());
+                System::nanoTime,
+                threads,
+                channel -> extension.bound(channel).map(BoundChannel::probe).orElse(true),
+                settings.heartbeat());
         Vitals now = new Vitals(settings.health(), states, store.backlog()::lasting, surroundings);
         now.include(this::troubleInListedStores);
         vitals = now;

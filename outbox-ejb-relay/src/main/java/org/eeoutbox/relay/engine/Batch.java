@@ -46,8 +46,8 @@ final class Batch {
     /** A moment before its claim's transaction began. */
     long openedAt;
 
-    /** Set if the destination takes the claim's sends itself, until the claim ends. */
-    Destination.Sends direct;
+    /** Takes the claim's sends; null before its events are loaded. */
+    Destination.Sends destination;
 
     /** When the claim ended, or its {@link Reservations} were last renewed. */
     long reservedAt;

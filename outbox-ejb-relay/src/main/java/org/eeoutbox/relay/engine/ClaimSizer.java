@@ -39,7 +39,7 @@ final class ClaimSizer {
         this.ledger = ledger;
         this.sender = sender;
         this.adaptive = adaptive;
-        this.maxEvents = config.batchSize() * (relay.publisher().pipelines(channel.name()) ? MAX_SHARDS : 1);
+        this.maxEvents = config.batchSize() * (channel.destination().pipelines() ? MAX_SHARDS : 1);
     }
 
     boolean mayClaim() {

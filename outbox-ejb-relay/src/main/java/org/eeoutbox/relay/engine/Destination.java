@@ -1,8 +1,6 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
@@ -10,33 +8,53 @@ import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
-/** What the engine has to know about the receiver of one channel's events. The defaults describe a broker. Thread-safe. */
+/**
+ * The receiver of one channel's events: a broker, or the application's own consumers. The defaults describe a broker, which takes
+ * every event at once and may lose a send without an ack or nack. Called by several threads, never inside a transaction.
+ */
 @NullMarked
+@FunctionalInterface
 public interface Destination {
 
     /** The capacity of a destination that buffers whatever it is given. */
     int UNLIMITED = Integer.MAX_VALUE;
 
-    /** Takes every event at once, and may lose a send without an ack or nack. */
-    Destination BROKER = new Destination() {};
-
-    /** Takes the place of the publisher for the events of one claim. Confined to the claim's worker. */
+    /** Takes the events of one claim. Confined to the claim's worker. */
+    @FunctionalInterface
     interface Sends {
-        /** As {@link Publisher#publish}. */
-        CompletionStage<Void> send(OutboxEvent event);
+
+        /** Begins to send one event. The result may be reported on any thread, and an exception counts as a nack. */
+        void send(Claimed event, Consumer<SendResult> result);
 
         /** The claim is about to end, after which operators can change or remove any of its events. */
-        void claimEnds();
+        default void claimEnds() {}
     }
 
     /**
-     * Shows it a whole claim before the first send, if it wants to see that.
+     * Begins the sends of a claim.
      *
      * @param chains the events that may be sent, each list in its order
      */
-    default Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
-        return Optional.empty();
+    Sends open(Supplier<List<List<Claimed>>> chains);
+
+    /** Whether {@link #sendAll} works; the same at every call. */
+    default boolean pipelines() {
+        return false;
     }
+
+    /**
+     * Begins to send several events of one shard. The broker must store an ordered event only after all earlier ones of its
+     * aggregate in this list. An event that is given up because of another is reported as aborted.
+     *
+     * @param events not empty, and no replays
+     * @param results one for each event; they may be reported in any order
+     */
+    default void sendAll(List<OutboxEvent> events, List<? extends Consumer<SendResult>> results) {
+        throw new UnsupportedOperationException("This destination does not pipeline.");
+    }
+
+    /** Lets it inspect its clients. Called with each of the default store's {@link Relay#heartbeat}s. */
+    default void heartbeat() {}
 
     /** How many more events it can start now; 0 or less if none. Must not block. */
     default int capacity() {
@@ -48,14 +66,6 @@ public interface Destination {
      * only the default store's destination is asked.
      */
     default void onCapacity(Runnable wakeUp) {}
-
-    /** Why this deployment must leave an event to another one, if it must. */
-    default Optional<String> whyUnknown(OutboxEvent event) {
-        return Optional.empty();
-    }
-
-    /** No other deployment has taken an {@linkplain #whyUnknown unknown} event for some seconds. */
-    default void unclaimed(OutboxEvent event, String reason) {}
 
     /**
      * Whether it always knows what has become of a send. Such a send has no timeout, and when it outlasts its claim, its

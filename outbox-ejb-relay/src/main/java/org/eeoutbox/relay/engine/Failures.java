@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -42,8 +43,8 @@ final class Failures {
     }
 
     /** The consumers' own decision, unless the application's classifier overrules it. */
-    Trouble sort(OutboxEvent event, ConsumerNack nack) {
-        return nack.trouble(classify(event, nack.getCause()));
+    Trouble sort(OutboxEvent event, Decided nack) {
+        return nack.trouble(classify(event, nack.cause()));
     }
 
     private Trouble classify(OutboxEvent event, Throwable failure) {
@@ -82,17 +83,16 @@ final class Failures {
     }
 
     /** Stores what local consumers have decided. If a classifier blames the event for an outage, the relay's attempts apply. */
-    Failed decided(Claimed claimed, ConsumerNack nack, boolean hopeless) {
-        String error = nack.getMessage() + ": " + FailureText.withRootCause(nack.getCause());
-        if (nack.kind() == ConsumerNack.Kind.WAIT) {
+    Failed decided(Claimed claimed, Decided nack, boolean hopeless) {
+        String error = nack.receiver() + ": " + FailureText.withRootCause(nack.cause());
+        if (nack.kind() == Decided.Kind.WAIT) {
             return new Failed(claimed, false, Failed.RETRY_AFTER, error, nack.retryAfter(), true);
         }
-        Optional<Duration> retryAfter =
-                nack.kind() == ConsumerNack.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();
+        Optional<Duration> retryAfter = nack.kind() == Decided.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();
         return new Failed(
-                traced(claimed, nack.getCause()),
+                traced(claimed, nack.cause()),
                 true,
-                kind(nack.getCause()),
+                kind(nack.cause()),
                 error,
                 hopeless ? Optional.empty() : retryAfter,
                 holds(claimed.event()));

@@ -55,7 +55,6 @@ public final class Relay {
     }
 
     private final OutboxStore store;
-    private final Publisher publisher;
     private final StoreHealth health;
     private final Listeners listeners;
     private final Family family;
@@ -73,17 +72,21 @@ public final class Relay {
      * Makes a relay that does nothing yet.
      *
      * @param store the outbox tables
-     * @param publisher the way out
+     * @param destinations the way out
      * @param channels which channels to serve
      * @param config how
      * @param runtime threads, time, randomness, and who is told
      */
     public Relay(
-            OutboxStore store, Publisher publisher, Set<String> channels, RelayConfig config, RelayRuntime runtime) {
+            OutboxStore store,
+            Destinations destinations,
+            Set<String> channels,
+            RelayConfig config,
+            RelayRuntime runtime) {
         this(
                 store,
-                publisher,
-                new Family(config, Set.copyOf(channels), share(channels, publisher, config)),
+                destinations,
+                new Family(config, Set.copyOf(channels), share(channels, destinations, config)),
                 runtime,
                 null);
         this.channels.values().forEach(channel -> channel.destination().onCapacity(channel.shared()::capacityGrew));
@@ -92,20 +95,20 @@ public final class Relay {
     /** What a relay has in common with its siblings. */
     private record Family(RelayConfig config, Set<String> opened, Map<String, SharedChannel> channels) {}
 
-    private static Map<String, SharedChannel> share(Set<String> channels, Publisher publisher, RelayConfig config) {
+    private static Map<String, SharedChannel> share(
+            Set<String> channels, Destinations destinations, RelayConfig config) {
         Map<String, SharedChannel> shared = new LinkedHashMap<>();
         Stream.concat(
                         channels.stream(),
-                        publisher.consumers().stream().map(each -> Parking.channel(each.channel(), each.name())))
+                        destinations.consumers().stream().map(each -> Parking.channel(each.channel(), each.name())))
                 .forEach(name ->
                         shared.put(name, new SharedChannel(config.policy(name).maxRate())));
         return shared;
     }
 
-    private Relay(OutboxStore store, Publisher publisher, Family family, RelayRuntime runtime, Runnable demand) {
+    private Relay(OutboxStore store, Destinations destinations, Family family, RelayRuntime runtime, Runnable demand) {
         RelayConfig config = family.config();
         this.store = store;
-        this.publisher = publisher;
         this.family = family;
         this.runtime = runtime;
         this.clock = runtime.nanoClock();
@@ -119,10 +122,14 @@ public final class Relay {
                 config,
                 new Backoff(retry.minDelay().toNanos(), retry.maxDelay().toNanos(), runtime.random()));
         RelayContext context =
-                new RelayContext(store, health, publisher, config, clock, backoff, failures, listeners, stop);
+                new RelayContext(store, health, destinations, config, clock, backoff, failures, listeners, stop);
         for (String name : family.channels().keySet()) {
             Channel channel = new Channel(
-                    name, publisher.destination(name), family.channels().get(name), backoff, listeners);
+                    name,
+                    destinations.byChannel().apply(name),
+                    family.channels().get(name),
+                    backoff,
+                    listeners);
             this.channels.put(name, channel);
             channel.destination().onStored(shard -> wake(Set.of(shard)));
             if (family.opened().contains(name)) {
@@ -134,7 +141,7 @@ public final class Relay {
                 posts.add(new Post(new Worker(channel, context, runtime, demand == null ? () -> {} : demand)));
             }
         }
-        store.offer(publisher.consumers());
+        store.offer(destinations.consumers());
     }
 
     /**
@@ -144,7 +151,7 @@ public final class Relay {
      *
      * @param demand runs, on any thread and perhaps under a lock, when {@link #startWorkers} has something to do
      */
-    public Relay sibling(OutboxStore tables, Publisher sink, RelayRuntime own, Runnable demand) {
+    public Relay sibling(OutboxStore tables, Destinations sink, RelayRuntime own, Runnable demand) {
         Relay sibling = new Relay(tables, sink, family, own, demand);
         sibling.started.set(true);
         sibling.running = true;
@@ -214,7 +221,7 @@ public final class Relay {
         }
         try {
             if (!stop.requested()) {
-                checkPublisher();
+                channels.values().forEach(this::checkDestination);
                 startWorkers();
                 look();
             }
@@ -223,13 +230,13 @@ public final class Relay {
         }
     }
 
-    private void checkPublisher() {
+    private void checkDestination(Channel channel) {
         try {
-            publisher.heartbeat();
+            channel.destination().heartbeat();
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
-            channels.keySet().forEach(channel -> listeners.workerFailed(channel, e));
+            listeners.workerFailed(channel.name(), e);
         }
     }
 

@@ -7,7 +7,7 @@ import org.eeoutbox.spi.OutboxStore;
 record RelayContext(
         OutboxStore store,
         StoreHealth health,
-        Publisher publisher,
+        Destinations destinations,
         RelayConfig config,
         LongSupplier clock,
         Backoff backoff,
@@ -17,6 +17,6 @@ record RelayContext(
 
     RelayContext forOneThread() {
         return new RelayContext(
-                store.forOneThread(), health, publisher, config, clock, backoff, failures, listeners, stop);
+                store.forOneThread(), health, destinations, config, clock, backoff, failures, listeners, stop);
     }
 }

@@ -34,8 +34,8 @@ final class Reservations {
 
     /** Call it before the claim's transaction ends, with a commit or without. */
     void claimEnds(Batch batch) {
-        if (batch.direct != null) {
-            batch.direct.claimEnds();
+        if (batch.destination != null) {
+            batch.destination.claimEnds();
         }
     }
 

@@ -2,10 +2,9 @@ package org.eeoutbox.relay.engine;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
@@ -15,7 +14,7 @@ import org.eeoutbox.spi.OutboxStore.Claimed;
  * One attempt to publish an event. Only its worker changes the state. The ack or nack arrives on any thread, which just
  * stores it and puts the send into the worker's mailbox; so it cannot race with the timeout.
  */
-final class Send implements BiConsumer<Void, Throwable> {
+final class Send implements Consumer<SendResult> {
 
     private static final AtomicIntegerFieldUpdater<Send> ANSWERED =
             AtomicIntegerFieldUpdater.newUpdater(Send.class, "answered");
@@ -46,8 +45,7 @@ final class Send implements BiConsumer<Void, Throwable> {
     private volatile SendState state;
 
     private volatile int answered;
-    private Throwable failure;
-    private ConsumerNack nack;
+    private SendResult result;
     private long answeredAt;
 
     Send(Claimed claimed, Batch batch, Mailbox mailbox, LongSupplier clock) {
@@ -81,26 +79,17 @@ final class Send implements BiConsumer<Void, Throwable> {
     }
 
     @Override
-    public void accept(Void nothing, Throwable cause) {
+    public void accept(SendResult reported) {
         if (ANSWERED.compareAndSet(this, 0, 1)) {
-            failure = cause instanceof CompletionException && cause.getCause() != null ? cause.getCause() : cause;
-            if (failure instanceof ConsumerNack decided) {
-                nack = decided;
-                failure = decided.getCause();
-            }
+            result = reported;
             answeredAt = clock.getAsLong();
             mailbox.put(this);
         }
     }
 
-    /** Why the event was refused; {@code null} if it was confirmed. To be read after it came by mail. */
-    Throwable failure() {
-        return failure;
-    }
-
-    /** What local consumers have decided about their failure; {@code null} for a broker's nack. */
-    ConsumerNack nack() {
-        return nack;
+    /** To be read after it came by mail. */
+    SendResult result() {
+        return result;
     }
 
     long nanosToAnswer() {

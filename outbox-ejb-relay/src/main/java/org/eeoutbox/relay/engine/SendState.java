@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 enum SendState {
     /** Claimed, and waiting for its turn. If the claim ends first, the row stays pending. */
     QUEUED,
-    /** Handed to the publisher; neither acked nor nacked. */
+    /** Handed to the destination; neither acked nor nacked. */
     SENT,
     /** Acked by the broker; not settled yet. */
     ACKED,

@@ -7,15 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.eeoutbox.relay.engine.SendResult.Acked;
+import org.eeoutbox.relay.engine.SendResult.Decided;
+import org.eeoutbox.relay.engine.SendResult.Refused;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
-import org.eeoutbox.spi.broker.SendAbortedException;
 
 /** Sends the events of one worker and takes the answers. Used by its thread alone; answers reach it through the mailbox. */
 final class Sender {
@@ -27,6 +29,8 @@ final class Sender {
     private static final int PIPELINE_SHARE = 8;
 
     private static final Set<Trouble> NOT_THE_EVENTS = Set.of(Trouble.CHANNEL, Trouble.DESTINATION);
+
+    private record KeptEvent(Claimed event, Destinations.Kept why) {}
 
     private final Channel channel;
     private final RelayContext relay;
@@ -47,7 +51,7 @@ final class Sender {
         this.ledger = ledger;
         this.mailbox = mailbox;
         this.destination = channel.destination();
-        this.pipelines = relay.publisher().pipelines(channel.name());
+        this.pipelines = destination.pipelines();
         this.timeoutNanos = relay.config().sendTimeout().toNanos();
     }
 
@@ -73,59 +77,48 @@ final class Sender {
     /** Prepares the sends of a claim, and returns the first of each chain. */
     List<Send> load(Batch batch, Claim claim, Set<Chain> busy, int limit) {
         List<Claimed> events = claim.events();
-        Map<Chain, Claimed> unknown = new LinkedHashMap<>();
+        Map<Chain, KeptEvent> kept = new LinkedHashMap<>();
         List<Send> heads = batch.load(
                 events,
-                event -> isSkipped(event, busy, unknown),
+                event -> isSkipped(event, busy, kept),
                 limit,
                 relay.failures(),
                 event -> new Send(event, batch, mailbox, clock));
-        batch.direct =
-                destination.open(() -> heads.stream().map(Send::chain).toList()).orElse(null);
+        batch.destination =
+                destination.open(() -> heads.stream().map(Send::chain).toList());
         relay.listeners().claimed(batch.shard.id, events.size());
-        if (!unknown.isEmpty()) {
+        if (!kept.isEmpty()) {
             // An event cannot be postponed while it has predecessors in the claim.
             Map<Chain, Claimed> firsts =
                     events.stream().collect(Collectors.toMap(Chain::of, event -> event, (first, later) -> first));
-            unknown.entrySet().removeIf(each -> !each.getValue().equals(firsts.get(each.getKey())));
+            kept.entrySet().removeIf(each -> !each.getValue().event().equals(firsts.get(each.getKey())));
         }
-        List<Claimed> left = List.copyOf(unknown.values());
         batch.shard
                 .unknown
-                .delay(left, claim.more(), clock.getAsLong())
-                .ifPresent(delay -> left.forEach(event -> postponeUnknown(batch, event, delay)));
+                .delay(kept.values().stream().map(KeptEvent::event).toList(), claim.more(), clock.getAsLong())
+                .ifPresent(delay -> kept.values().forEach(each -> postpone(batch, each, delay)));
         return heads;
     }
 
-    private boolean isSkipped(Claimed event, Set<Chain> busy, Map<Chain, Claimed> unknown) {
-        if (!busy.isEmpty() || !unknown.isEmpty()) {
+    private boolean isSkipped(Claimed event, Set<Chain> busy, Map<Chain, KeptEvent> kept) {
+        if (!busy.isEmpty() || !kept.isEmpty()) {
             Chain chain = Chain.of(event);
-            if (busy.contains(chain) || unknown.containsKey(chain)) {
+            if (busy.contains(chain) || kept.containsKey(chain)) {
                 return true;
             }
         }
-        if (event.fault().isPresent()
-                || (relay.publisher().whyWrongStore(event.event()).isEmpty()
-                        && destination.whyUnknown(event.event()).isEmpty())) {
-            return false;
-        }
-        unknown.put(Chain.of(event), event);
-        return true;
+        Optional<Destinations.Kept> why = event.fault().isPresent()
+                ? Optional.empty()
+                : relay.destinations().whyKept().apply(event.event());
+        why.ifPresent(reason -> kept.put(Chain.of(event), new KeptEvent(event, reason)));
+        return why.isPresent();
     }
 
-    private void postponeUnknown(Batch batch, Claimed event, Duration delay) {
-        Optional<String> wrongStore = relay.publisher().whyWrongStore(event.event());
-        String reason =
-                wrongStore.or(() -> destination.whyUnknown(event.event())).orElse("");
-        if (wrongStore.isPresent()) {
-            relay.publisher().keptInWrongStore(event.event(), reason);
-        } else {
-            destination.unclaimed(event.event(), reason);
-        }
-        String kind = wrongStore.isPresent() ? Failed.WRONG_STORE : Failed.UNKNOWN_TYPE;
+    private void postpone(Batch batch, KeptEvent kept, Duration delay) {
+        kept.why().report().run();
         batch.postponeSkipped(
-                new Send(event, batch, mailbox, clock),
-                new Failed(event, false, kind, reason, Optional.of(delay), true));
+                new Send(kept.event(), batch, mailbox, clock),
+                new Failed(kept.event(), false, kept.why().kind(), kept.why().reason(), Optional.of(delay), true));
     }
 
     /** Sends many events of each chain at once if the channel pipelines. Otherwise each follows its predecessor's ack. */
@@ -158,17 +151,13 @@ final class Sender {
         }
         sends.forEach(send -> markSent(send, now));
         try {
-            List<CompletionStage<Void>> results = relay.publisher()
-                    .publishAll(sends.stream().map(send -> send.event).toList());
-            for (int i = 0; i < sends.size(); i++) {
-                results.get(i).whenComplete(sends.get(i));
-            }
+            destination.sendAll(sends.stream().map(send -> send.event).toList(), sends);
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
             // It names no event. Sent one by one, the event that causes it fails alone.
             relay.listeners().workerFailed(channel.name(), e);
-            sends.forEach(send -> send.accept(null, new SendAbortedException()));
+            sends.forEach(send -> send.accept(SendResult.ABORTED));
         }
     }
 
@@ -225,22 +214,13 @@ final class Sender {
         }
         markSent(send, now);
         try {
-            publish(send).whenComplete(send);
+            send.batch.destination.send(send.claimed, send);
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
             // Whatever a connector throws is a failed send: it must not end the worker.
-            send.accept(null, e);
+            send.accept(SendResult.of(e));
         }
-    }
-
-    private CompletionStage<Void> publish(Send send) {
-        if (send.batch.direct != null) {
-            return send.batch.direct.send(send.event);
-        }
-        return send.claimed.isReplay()
-                ? relay.publisher().replay(send.event)
-                : relay.publisher().publish(send.event);
     }
 
     /** Takes the answers that have come, sends their successors, and gives up on those that are overdue. */
@@ -257,29 +237,30 @@ final class Sender {
             Send overdue = ledger.oldestSent();
             failed(
                     overdue,
-                    new TimeoutException("No ack within " + relay.config().sendTimeout() + " from channel '"
-                            + channel.name() + "' to event " + overdue.event.id()),
+                    new Refused(new TimeoutException(
+                            "No ack within " + relay.config().sendTimeout() + " from channel '" + channel.name()
+                                    + "' to event " + overdue.event.id())),
                     /* timedOut= */ true);
         }
     }
 
     private void answered(Send send) {
-        Throwable failure = send.failure();
         if (send.state() != SendState.SENT) {
             // It has timed out or was aborted, and a later claim may have sent the event again.
-            if (failure == null) {
+            if (send.result() instanceof Acked) {
                 relay.listeners().ackedTooLate(send.event);
-            } else if (NOT_THE_EVENTS.contains(relay.failures().sort(send.event, failure))) {
+            } else if (send.result() instanceof Refused nack
+                    && NOT_THE_EVENTS.contains(relay.failures().sort(send.event, nack.cause()))) {
                 channel.suspects().excuse(send.event.id());
             }
         } else if (send.pipeline == null || !send.pipeline.defers(send)) {
             Send next = send;
-            while (next != null && next.failure() == null) {
+            while (next != null && next.result() instanceof Acked) {
                 confirmed(next);
                 next = next.pipeline == null ? null : next.pipeline.advance();
             }
             if (next != null) {
-                failed(next, next.failure(), /* timedOut= */ false);
+                failed(next, next.result(), /* timedOut= */ false);
             }
         }
     }
@@ -303,36 +284,46 @@ final class Sender {
         }
     }
 
-    private void failed(Send send, Throwable cause, boolean timedOut) {
+    private void failed(Send send, SendResult result, boolean timedOut) {
         send.batch.shard.stepwise = true;
         if (send.pipeline != null) {
             send.pipeline.stop().forEach(this::abort);
         }
-        ConsumerNack nack = nackOf(send);
-        if (nack == null && cause instanceof SendAbortedException) {
-            abort(send);
-            return;
-        }
         Failures failures = relay.failures();
-        if (nack != null && nack.kind() == ConsumerNack.Kind.WAIT) {
+        if (result instanceof Refused nack) {
+            relay.listeners().failed(send.event, nack.cause());
+            Trouble trouble = failures.sort(send.event, nack.cause());
+            blame(send, trouble, nack.cause(), timedOut, last -> failures.attempt(send.claimed, nack.cause(), last));
+        } else if (result instanceof Decided decided) {
+            store(send, extended(decided, send.batch));
+        } else {
+            abort(send);
+        }
+    }
+
+    private void store(Send send, Decided decided) {
+        Failures failures = relay.failures();
+        if (decided.kind() == Decided.Kind.WAIT) {
             // Nothing is wrong with the event or with the channel, so there is nothing to classify.
             relay.listeners().aborted(send.event);
-            send.batch.fail(send, failures.decided(send.claimed, nack, false));
-            return;
+            send.batch.fail(send, failures.decided(send.claimed, decided, false));
+        } else {
+            relay.listeners().failed(send.event, decided.cause());
+            Trouble trouble = failures.sort(send.event, decided);
+            blame(send, trouble, decided.cause(), false, last -> failures.decided(send.claimed, decided, last));
         }
-        relay.listeners().failed(send.event, cause);
-        Trouble trouble = nack == null ? failures.sort(send.event, cause) : failures.sort(send.event, nack);
+    }
+
+    /** The function describes a failed attempt, given whether it has to be the last. */
+    private void blame(
+            Send send, Trouble trouble, Throwable cause, boolean timedOut, Function<Boolean, Failed> attempt) {
         switch (trouble) {
-            case EVENT, PERMANENT ->
-                send.batch.fail(
-                        send,
-                        nack == null
-                                ? failures.attempt(send.claimed, cause, trouble == Trouble.PERMANENT)
-                                : failures.decided(send.claimed, nack, trouble == Trouble.PERMANENT));
+            case EVENT, PERMANENT -> send.batch.fail(send, attempt.apply(trouble == Trouble.PERMANENT));
             case DESTINATION ->
                 send.batch.fail(
                         send,
-                        failures.later(send.claimed, cause, channel.suspects().postponed(send.event.id())));
+                        relay.failures()
+                                .later(send.claimed, cause, channel.suspects().postponed(send.event.id())));
             default -> uncertain(send, cause, trouble == Trouble.CHANNEL, timedOut);
         }
     }
@@ -341,11 +332,10 @@ final class Sender {
      * PostgreSQL and H2 count a delay from the start of the claim's transaction. A consumer's delay must not end early, so it is
      * extended by the claim's age.
      */
-    private ConsumerNack nackOf(Send send) {
-        ConsumerNack nack = send.nack();
-        return nack == null || send.batch.phase() != Batch.Phase.CLAIMED
-                ? nack
-                : nack.delayedBy(Duration.ofNanos(clock.getAsLong() - send.batch.openedAt));
+    private Decided extended(Decided decided, Batch batch) {
+        return batch.phase() == Batch.Phase.CLAIMED
+                ? decided.delayedBy(Duration.ofNanos(clock.getAsLong() - batch.openedAt))
+                : decided;
     }
 
     /** The channel's fault, or not known whose. If the channel takes others, this event must not stand in their way. */

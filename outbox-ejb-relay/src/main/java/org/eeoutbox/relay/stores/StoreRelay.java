@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.Backpressure;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.PoolProbe;
-import org.eeoutbox.relay.engine.Publisher;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreRelay {
 
     /** Where a relay reads and publishes. */
-    public record Endpoints(String store, OutboxStore outbox, Backlog backlog, Publisher publisher) {}
+    public record Endpoints(String store, OutboxStore outbox, Backlog backlog, Destinations destinations) {}
 
     /** What health and metrics can read of a relay. */
     public record Figures(String store, ChannelStates states, BacklogView backlog) {}
@@ -90,17 +90,17 @@ public final class StoreRelay {
                 store,
                 parts,
                 readings,
-                runtime -> new Relay(store.outbox(), store.publisher(), parts.channels(), parts.config(), runtime));
+                runtime -> new Relay(store.outbox(), store.destinations(), parts.channels(), parts.config(), runtime));
     }
 
     /** A listed store's relay, which has threads only on demand. Does not reach the database. */
     StoreRelay sibling(Store store, StoreRelays parts, Runnable demand) {
-        Publisher publisher = parts.publishers().apply(store);
+        Destinations destinations = parts.destinations().apply(store);
         return new StoreRelay(
-                new Endpoints(store.name(), store.outbox(), store.backlog(), publisher),
+                new Endpoints(store.name(), store.outbox(), store.backlog(), destinations),
                 parts,
                 Runnable::run,
-                runtime -> relay.sibling(store.outbox(), publisher, runtime, demand));
+                runtime -> relay.sibling(store.outbox(), destinations, runtime, demand));
     }
 
     Relay engine() {

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eeoutbox.internal.tenant.Store;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -15,8 +15,8 @@ import org.eeoutbox.relay.engine.RelayRuntime;
  *
  * @param runtime its listeners and its backpressure are replaced by each store's own
  * @param first the default store
- * @param publishers supplies a listed store's publisher
- * @param forget releases that, once the store's relay has stopped
+ * @param destinations supplies those of a listed store
+ * @param forget releases them, once the store's relay has stopped
  * @param listeners supplies the listeners for a store's relay
  * @param throttles whether backlogs yield to the application's transactions
  */
@@ -25,7 +25,7 @@ public record StoreRelays(
         RelayConfig config,
         RelayRuntime runtime,
         StoreRelay.Endpoints first,
-        Function<Store, Publisher> publishers,
+        Function<Store, Destinations> destinations,
         Consumer<Store> forget,
         Function<StoreRelay.Figures, List<RelayListener>> listeners,
         boolean throttles) {}

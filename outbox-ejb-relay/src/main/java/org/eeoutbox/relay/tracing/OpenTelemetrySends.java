@@ -42,15 +42,15 @@ final class OpenTelemetrySends implements RelayListener {
     };
 
     private final Tracer tracer;
-    private final Function<String, BoundChannel> channels;
+    private final Function<String, Optional<BoundChannel>> channels;
     private final Map<UUID, Span> open = new ConcurrentHashMap<>();
 
-    private OpenTelemetrySends(Tracer tracer, Function<String, BoundChannel> channels) {
+    private OpenTelemetrySends(Tracer tracer, Function<String, Optional<BoundChannel>> channels) {
         this.tracer = tracer;
         this.channels = channels;
     }
 
-    static Optional<RelayListener> find(Instance<Object> beans, Function<String, BoundChannel> channels) {
+    static Optional<RelayListener> find(Instance<Object> beans, Function<String, Optional<BoundChannel>> channels) {
         Instance<OpenTelemetry> telemetry = beans.select(OpenTelemetry.class, Default.Literal.INSTANCE);
         return telemetry.isResolvable()
                 ? Optional.of(new OpenTelemetrySends(telemetry.get().getTracer("org.eeoutbox"), channels))
@@ -59,13 +59,14 @@ final class OpenTelemetrySends implements RelayListener {
 
     @Override
     public void sent(OutboxEvent event) {
-        BoundChannel to = channels.apply(event.channel());
-        SpanBuilder builder = tracer.spanBuilder("send " + to.destination(event))
+        Optional<BoundChannel> to = channels.apply(event.channel());
+        String destination = to.map(broker -> broker.destination(event)).orElse(event.channel());
+        SpanBuilder builder = tracer.spanBuilder("send " + destination)
                 .setNoParent()
-                .setAttribute("messaging.system", to.system())
+                .setAttribute("messaging.system", to.map(BoundChannel::system).orElse("local"))
                 .setAttribute("messaging.operation.type", "send")
                 .setAttribute("messaging.operation.name", "send")
-                .setAttribute("messaging.destination.name", to.destination(event))
+                .setAttribute("messaging.destination.name", destination)
                 .setAttribute("messaging.message.id", event.id().toString())
                 .setAttribute("messaging.message.body.size", event.message().payloadSize());
         SpanContext creation = Span.fromContext(W3CTraceContextPropagator.getInstance()

@@ -19,7 +19,8 @@ public final class SendSpans {
      * @param channels names the broker and destination of each channel
      * @return makes a span of each send; empty if OpenTelemetry is not there, or not on
      */
-    public static Optional<RelayListener> find(Instance<Object> beans, Function<String, BoundChannel> channels) {
+    public static Optional<RelayListener> find(
+            Instance<Object> beans, Function<String, Optional<BoundChannel>> channels) {
         if (!Tracing.isOn(SendSpans.class)) {
             return Optional.empty();
         }

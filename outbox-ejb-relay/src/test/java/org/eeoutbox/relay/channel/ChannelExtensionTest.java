@@ -39,7 +39,8 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.BrokerDestination;
+import org.eeoutbox.relay.engine.Destinations;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,7 +162,7 @@ class ChannelExtensionTest {
     @Test
     void givesEachChannelAnEmitterOfItsOwnAndPassesOnTheAnswers() {
         start(connectorWide("mp.messaging.outgoing.outbox.topic", "shop.outbox"));
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         CompletionStage<Void> confirmed = publisher.publish(event("orders"));
         CompletionStage<Void> refused = publisher.publish(event("outbox"));
 
@@ -204,7 +205,7 @@ class ChannelExtensionTest {
                         "cancelling-kafka",
                         "mp.messaging.outgoing.outbox.connector",
                         "cancelling-kafka"));
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         CancellingConnector connector = container
                 .select(CancellingConnector.class, ConnectorLiteral.of("cancelling-kafka"))
                 .get();
@@ -226,7 +227,7 @@ class ChannelExtensionTest {
     @Test
     void aLateRefusalIsNotOfTheClientThatHasTakenOver() {
         start(connectorWide());
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         KeepingConnector connector = keepingConnector();
         int wired = connector.connections();
         publisher.publish(event("orders"));
@@ -254,7 +255,7 @@ class ChannelExtensionTest {
     @Test
     void aClientThatCannotBeReplacedIsUsedOn() {
         start(connectorWide());
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         KeepingConnector connector = keepingConnector();
         publisher.publish(event("orders"));
         connector.takeNoMoreConnections();
@@ -267,7 +268,7 @@ class ChannelExtensionTest {
     @Test
     void anEventThatTheConnectorStillHasIsNotGivenToItAgain() {
         start(connectorWide());
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         KeepingConnector connector = keepingConnector();
         OutboxEvent event = event("orders");
         CompletionStage<Void> timedOut = publisher.publish(event);
@@ -286,7 +287,7 @@ class ChannelExtensionTest {
     @Test
     void anEventThatTheConnectorHasLostIsGivenToItAgain() {
         start(connectorWide());
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         KeepingConnector connector = keepingConnector();
         OutboxEvent lost = event("orders");
         CompletionStage<Void> timedOut = publisher.publish(lost);
@@ -315,22 +316,22 @@ class ChannelExtensionTest {
                 new ConnectorBuffer(Duration.ofSeconds(10), now::get));
         KeepingConnector connector = keepingConnector();
         int wired = connector.connections();
-        sender.send(event("orders"));
-        sender.send(event("orders"));
+        sender.publish(event("orders"));
+        sender.publish(event("orders"));
         connector.messages().get(1).ack();
         now.addAndGet(Duration.ofSeconds(11).toNanos());
-        sender.send(event("orders"));
+        sender.publish(event("orders"));
         assertThat(connector.connections()).isEqualTo(wired);
 
         now.addAndGet(Duration.ofSeconds(21).toNanos());
-        sender.send(event("orders"));
+        sender.publish(event("orders"));
         assertThat(connector.connections()).isEqualTo(wired + 1);
     }
 
     @Test
     void anEventThatWasRepairedIsGivenToTheConnectorAgain() {
         start(connectorWide());
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         KeepingConnector connector = keepingConnector();
         OutboxEvent broken = event("orders");
         publisher.publish(broken);
@@ -351,7 +352,7 @@ class ChannelExtensionTest {
                         "org.apache.kafka.common.serialization.ByteArraySerializer",
                 "mp.messaging.outgoing.orders.connector", "short-kafka",
                 "mp.messaging.outgoing.outbox.connector", "short-kafka");
-        Publisher publisher = publisher();
+        BrokerDestination publisher = publisher();
         KeepingConnector connector = container
                 .select(ShortNamedConnector.class, ConnectorLiteral.of("smallrye-short-kafka"))
                 .get();
@@ -440,9 +441,10 @@ class ChannelExtensionTest {
                 .isTrue();
     }
 
-    private Publisher publisher() {
+    private BrokerDestination publisher() {
         ChannelExtension extension = container.select(ChannelExtension.class).get();
-        return extension.publisher(container.getBeanManager().createInstance());
+        Destinations all = extension.destinations(container.getBeanManager().createInstance());
+        return event -> ((BrokerDestination) all.byChannel().apply(event.channel())).publish(event);
     }
 
     private KeepingConnector keepingConnector() {

@@ -79,15 +79,15 @@ class RoutingTest {
 
     @Test
     void aDestinationGetsOneEventAtATimeUntilItAcks() {
-        Destinations destinations = destinations("shop.{aggregateType}");
+        CircuitBreakers destinations = destinations("shop.{aggregateType}");
         assertThat(send(destinations, "missing")).isNotDone();
-        clock.addAndGet(Destinations.TRIAL_WAIT.toNanos());
+        clock.addAndGet(CircuitBreakers.TRIAL_WAIT.toNanos());
         assertThat(send(destinations, "missing")).isCompletedExceptionally();
         responses.get(0).completeExceptionally(new UnknownTopicOrPartitionException());
         assertThat(send(destinations, "missing")).isCompletedExceptionally();
         assertThat(send(destinations, "other")).isNotDone();
 
-        clock.addAndGet(Destinations.TRIAL_WAIT.toNanos());
+        clock.addAndGet(CircuitBreakers.TRIAL_WAIT.toNanos());
         assertThat(send(destinations, "missing")).isNotDone();
         assertThat(send(destinations, "missing")).isCompletedExceptionally();
         responses.get(2).complete(null);
@@ -99,7 +99,7 @@ class RoutingTest {
 
     @Test
     void aLostTrialIsRepeated() {
-        Destinations destinations = destinations("shop.{aggregateType}");
+        CircuitBreakers destinations = destinations("shop.{aggregateType}");
         assertThat(send(destinations, "order")).isNotDone();
         clock.addAndGet(Configured.bound().deliveryTimeout().toNanos());
         assertThat(send(destinations, "order")).isNotDone();
@@ -155,12 +155,12 @@ class RoutingTest {
                         "orders", connector, Map.of("destination-template", template), name -> Map.of()));
     }
 
-    private Destinations destinations(String template) {
+    private CircuitBreakers destinations(String template) {
         BoundChannel channel = Configured.bound(TEMPLATE, template);
-        return new Destinations(channel, channel.template().orElseThrow(), clock::get);
+        return new CircuitBreakers(channel, channel.template().orElseThrow(), clock::get);
     }
 
-    private CompletionStage<Void> send(Destinations destinations, String aggregateType) {
+    private CompletionStage<Void> send(CircuitBreakers destinations, String aggregateType) {
         return destinations.send(event(aggregateType, "{}"), event -> {
             CompletableFuture<Void> response = new CompletableFuture<>();
             sent.add(event);

@@ -45,7 +45,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
@@ -272,7 +272,7 @@ class TypedConsumersTest {
     private SeContainer container;
 
     /** The event classes of {@link ChannelExtensionTest} bring the channels "orders" and "outbox". */
-    private Dispatcher start(List<Class<?>> beans, String... keysAndValues) {
+    private ConsumerRegistry start(List<Class<?>> beans, String... keysAndValues) {
         ConfigProviderResolver resolver = ConfigProviderResolver.instance();
         resolver.releaseConfig(resolver.getConfig());
         String[] all = Stream.concat(
@@ -283,7 +283,7 @@ class TypedConsumersTest {
                 .addBeanClasses(JsonOnly.class, Source.class)
                 .addBeanClasses(beans.toArray(Class<?>[]::new))
                 .initialize();
-        return container.select(ChannelExtension.class).get().dispatcher(container);
+        return container.select(ChannelExtension.class).get().registry(container);
     }
 
     @AfterEach
@@ -296,8 +296,8 @@ class TypedConsumersTest {
         SUBSCRIBED.clear();
     }
 
-    private static void deliver(Dispatcher dispatcher, Envelope event) throws Exception {
-        Optional<Throwable> failure = new ManualDelivery(dispatcher, () -> null, false).received("outbox", event);
+    private static void deliver(ConsumerRegistry registry, Envelope event) throws Exception {
+        Optional<Throwable> failure = new ManualDelivery(registry, () -> null, false).received("outbox", event);
         if (failure.isPresent()) {
             throw (Exception) failure.get();
         }
@@ -313,12 +313,12 @@ class TypedConsumersTest {
 
     @Test
     void aMessageChoosesOnlyAmongTheDeclaredClasses() throws Exception {
-        Dispatcher dispatcher = start(List.of(Typed.class));
+        ConsumerRegistry registry = start(List.of(Typed.class));
 
-        deliver(dispatcher, event("paid", 2, Plain.class.getName(), "1"));
-        deliver(dispatcher, event("card", 9, "TypedConsumersTest.Issued", "2"));
-        deliver(dispatcher, event(Plain.class.getName(), 1, "", "3"));
-        assertThatThrownBy(() -> deliver(dispatcher, event("card", 1, "TypedConsumersTest.Plain", "4")))
+        deliver(registry, event("paid", 2, Plain.class.getName(), "1"));
+        deliver(registry, event("card", 9, "TypedConsumersTest.Issued", "2"));
+        deliver(registry, event(Plain.class.getName(), 1, "", "3"));
+        assertThatThrownBy(() -> deliver(registry, event("card", 1, "TypedConsumersTest.Plain", "4")))
                 .hasMessageContaining("cannot be read as");
 
         assertThat(RECEIVED).containsExactly(new Paid(1), new Issued(2));
@@ -326,7 +326,7 @@ class TypedConsumersTest {
 
     @Test
     void anEventThatCannotBeDecodedFailsWithTheFixAndWithoutItsPayload() {
-        Dispatcher dispatcher = start(List.of(Typed.class), "outbox.consumer.outbox.unknown-types", "FAIL");
+        ConsumerRegistry registry = start(List.of(Typed.class), "outbox.consumer.outbox.unknown-types", "FAIL");
         EventMetadata encrypted =
                 EventMetadata.of(Map.of("type", "paid", "datacontenttype", AesGcmProtector.CONTENT_TYPE), Map.of());
 
@@ -343,7 +343,7 @@ class TypedConsumersTest {
                         "Add the producer's key",
                         new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[0]),
                         "ce_type")
-                .forEach((event, text) -> assertThatThrownBy(() -> deliver(dispatcher, event))
+                .forEach((event, text) -> assertThatThrownBy(() -> deliver(registry, event))
                         .hasMessageContaining(text)
                         .hasMessageNotContaining("secret")
                         .hasNoCause());
@@ -352,9 +352,9 @@ class TypedConsumersTest {
 
     @Test
     void aNackFailsTheDeliveryButNotTheOtherConsumers() {
-        Dispatcher dispatcher = start(List.of(Raw.class));
+        ConsumerRegistry registry = start(List.of(Raw.class));
 
-        assertThatThrownBy(() -> deliver(dispatcher, event("any", 1, "", "1")))
+        assertThatThrownBy(() -> deliver(registry, event("any", 1, "", "1")))
                 .isInstanceOf(IOException.class)
                 .hasMessage("{\"amount\":1}");
         assertThat(RECEIVED).containsExactly(12);
@@ -362,7 +362,7 @@ class TypedConsumersTest {
 
     @Test
     void inMemoryChannelsAndOwnDeserializersStayWithReactiveMessaging() {
-        Dispatcher dispatcher = start(
+        ConsumerRegistry registry = start(
                 List.of(Raw.class, InMemory.class, Pojo.class),
                 IN + "connector",
                 "keeping-kafka",
@@ -371,7 +371,7 @@ class TypedConsumersTest {
 
         container.select(InMemory.class).get().emitter.send(new Plain(1));
 
-        assertThat(dispatcher.channels()).containsExactly("outbox");
+        assertThat(registry.channelNames()).containsExactly("outbox");
         await().untilAsserted(() -> assertThat(RECEIVED).containsExactlyInAnyOrder(new Plain(7), new Plain(1)));
         assertThat(SUBSCRIBED.get("in").getPropertyNames()).doesNotContain("group.id");
     }
@@ -379,7 +379,7 @@ class TypedConsumersTest {
     @Test
     void anOwnConverterKeepsAConsumerWithReactiveMessaging() {
         assertThat(start(List.of(Raw.class, Pojo.class, Converting.class), IN + "connector", "keeping-kafka")
-                        .channels())
+                        .channelNames())
                 .containsExactly("outbox");
     }
 

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery;
 
 import java.util.Map;
+import java.util.Optional;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -22,6 +23,7 @@ public final class TestCalls {
                 "billing",
                 method,
                 event,
-                new CallOutcome(Runnable.class.getMethods()[0]));
+                new CallOutcome(Runnable.class.getMethods()[0]),
+                tenant -> Optional.empty());
     }
 }

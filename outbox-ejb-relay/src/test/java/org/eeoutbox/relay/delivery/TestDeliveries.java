@@ -1,17 +1,17 @@
 package org.eeoutbox.relay.delivery;
 
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.RetryPolicies;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.Action;
-import org.eeoutbox.relay.delivery.rules.Attempts;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
@@ -40,9 +40,9 @@ public final class TestDeliveries {
     }
 
     /** Two attempts, with the given delay between them. */
-    public static Attempts twoAttempts(Source source, OnFailure onFailure, Duration delay) {
+    public static Rules twoAttempts(Source source, OnFailure onFailure, Duration delay) {
         RetryPolicy policy = RetryPolicy.of(new RelayConfig.Retry(2, delay, delay.multipliedBy(2)));
-        return new Attempts(source, onFailure, new RetryPolicies(policy, Map.of()), 0);
+        return new Rules(source, onFailure, policy, Math::random);
     }
 
     public static Verdict failure(Throwable cause) {
@@ -50,13 +50,21 @@ public final class TestDeliveries {
     }
 
     /** Applies the real rules to the verdicts of a stand-in for the consumer. */
-    public static Delivery of(Attempts attempts, Function<Watch, Verdict> consumer) {
-        return (watch, leftOut) -> {
-            if (leftOut.contains("billing")) {
-                return Map.of();
+    public static Delivery of(Rules rules, Function<Watch, Verdict> consumer) {
+        return of(rules, consumer, () -> {});
+    }
+
+    public static Delivery of(Rules rules, Function<Watch, Verdict> consumer, Runnable onSkip) {
+        return new Delivery(new Entry("", rules, 0), List.of(new Entry("billing", rules, 0)), null) {
+            @Override
+            protected boolean giveTurns(Watch watch) {
+                return !entry("billing").withoutParking(consumer.apply(watch)).is(Action.Type.RELEASE);
             }
-            Action action = attempts.withoutParking("billing", consumer.apply(watch));
-            return action.is(Action.Type.ACK) ? Map.of() : Map.of("billing", action);
+
+            @Override
+            public void skip() {
+                onSkip.run();
+            }
         };
     }
 }

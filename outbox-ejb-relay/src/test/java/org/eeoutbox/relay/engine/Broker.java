@@ -12,7 +12,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** A publisher in the test's hands. It keeps what arrives, and what it has been given and not yet answered. */
-final class Broker implements Publisher {
+final class Broker implements BrokerDestination {
 
     private final Map<UUID, CompletableFuture<Void>> open = new HashMap<>();
     private final List<OutboxEvent> handedOver = new ArrayList<>();

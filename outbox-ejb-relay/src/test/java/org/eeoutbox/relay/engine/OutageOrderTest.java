@@ -66,7 +66,7 @@ class OutageOrderTest {
     @Test
     void ofAChannel() throws InterruptedException {
         Channel channel =
-                new Channel("orders", Destination.BROKER, new SharedChannel(0), new Backoff(1, 1, () -> 0), listeners);
+                new Channel("orders", new Broker(), new SharedChannel(0), new Backoff(1, 1, () -> 0), listeners);
         recovering.recovery = () -> channel.confirmed(new UUID(0, 1));
         channel.trouble(0, new IllegalStateException(), true);
         recovering.recovering.join();

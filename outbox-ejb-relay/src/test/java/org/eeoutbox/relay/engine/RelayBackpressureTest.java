@@ -23,7 +23,7 @@ class RelayBackpressureTest extends RelayFixture {
     private final Broker broker = new Broker();
     private final Relay relay = new Relay(
             store,
-            broker,
+            Destinations.all(broker),
             Set.of(CHANNEL),
             CONFIG,
             new RelayRuntime(

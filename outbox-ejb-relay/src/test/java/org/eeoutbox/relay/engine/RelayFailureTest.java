@@ -103,7 +103,7 @@ class RelayFailureTest extends RelayFixture {
     void whateverAPublisherDoesIsAFailedSend(String how) {
         store.append(SHARD, "a");
         AtomicInteger failures = new AtomicInteger(3);
-        Publisher publisher = event -> {
+        BrokerDestination publisher = event -> {
             if (failures.getAndDecrement() <= 0) {
                 return CompletableFuture.completedFuture(null);
             }
@@ -145,7 +145,7 @@ class RelayFailureTest extends RelayFixture {
         store.append(SHARD, "a");
         CompletableFuture<Void> late = new CompletableFuture<>();
         AtomicInteger sends = new AtomicInteger();
-        Publisher publisher = event -> sends.incrementAndGet() == 1 ? late : new CompletableFuture<>();
+        BrokerDestination publisher = event -> sends.incrementAndGet() == 1 ? late : new CompletableFuture<>();
         Relay relay = started(publisher, config(10, Duration.ofSeconds(60), Duration.ofSeconds(10)));
         relay.wake(Set.of(SHARD));
         eventually().until(() -> sends.get() == 1);

@@ -57,16 +57,16 @@ abstract class RelayFixture {
                 CONFIG.policies());
     }
 
-    Relay relay(Publisher publisher, RelayConfig config, RelayListener... more) {
+    Relay relay(BrokerDestination publisher, RelayConfig config, RelayListener... more) {
         return relay(publisher, config, Set.of(CHANNEL), more);
     }
 
-    Relay relay(Publisher publisher, RelayConfig config, Set<String> channels, RelayListener... more) {
+    Relay relay(BrokerDestination publisher, RelayConfig config, Set<String> channels, RelayListener... more) {
         List<RelayListener> listeners = new ArrayList<>(List.of(more));
         listeners.add(events);
         Relay relay = new Relay(
                 store,
-                publisher,
+                Destinations.all(publisher),
                 channels,
                 config,
                 new RelayRuntime(
@@ -81,7 +81,7 @@ abstract class RelayFixture {
         return relay;
     }
 
-    Relay started(Publisher publisher, RelayConfig config, RelayListener... more) {
+    Relay started(BrokerDestination publisher, RelayConfig config, RelayListener... more) {
         Relay relay = relay(publisher, config, more);
         relay.start();
         return relay;

@@ -13,32 +13,25 @@ class RelayLocalTest extends RelayFixture {
     private final Broker consumers = new Broker();
 
     /** Has one thread. */
-    private final Publisher local = new Publisher() {
-        private final Destination destination = new Destination() {
-            @Override
-            public int capacity() {
-                return 1 - consumers.open();
-            }
+    private final BrokerDestination local = new BrokerDestination() {
+        @Override
+        public int capacity() {
+            return 1 - consumers.open();
+        }
 
-            @Override
-            public boolean tracksSends() {
-                return true;
-            }
+        @Override
+        public boolean tracksSends() {
+            return true;
+        }
 
-            @Override
-            public void poolExhausted() {
-                consumers.confirmAll();
-            }
-        };
+        @Override
+        public void poolExhausted() {
+            consumers.confirmAll();
+        }
 
         @Override
         public CompletionStage<Void> publish(OutboxEvent event) {
             return consumers.publish(event);
-        }
-
-        @Override
-        public Destination destination(String channel) {
-            return destination;
         }
     };
 

@@ -25,9 +25,9 @@ class RelayPipelineTest extends RelayFixture {
     private final Broker broker = new Broker();
     private final List<List<OutboxEvent>> lists = new CopyOnWriteArrayList<>();
 
-    private class Pipelining implements Publisher {
+    private class Pipelining implements BrokerDestination {
         @Override
-        public boolean pipelines(String channel) {
+        public boolean pipelines() {
             return true;
         }
 
@@ -126,7 +126,7 @@ class RelayPipelineTest extends RelayFixture {
     void anExceptionForTheWholeListCostsNoEventAnAttempt() {
         List<OutboxEvent> all = append(3);
         broker.behaviour = Broker::confirm;
-        Publisher throwing = new Pipelining() {
+        BrokerDestination throwing = new Pipelining() {
             @Override
             public List<CompletionStage<Void>> publishAll(List<OutboxEvent> list) {
                 throw new BrokerException(Trouble.PERMANENT);
@@ -190,14 +190,14 @@ class RelayPipelineTest extends RelayFixture {
                 self.confirm(event);
             }
         };
-        Publisher pipelining = new Publisher() {
+        BrokerDestination pipelining = new BrokerDestination() {
             @Override
             public CompletionStage<Void> publish(OutboxEvent event) {
                 return kafka.publish(event);
             }
 
             @Override
-            public boolean pipelines(String channel) {
+            public boolean pipelines() {
                 return true;
             }
 

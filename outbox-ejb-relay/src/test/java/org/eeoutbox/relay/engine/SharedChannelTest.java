@@ -43,7 +43,7 @@ class SharedChannelTest extends StoresFixture {
     private Tables consumed(Tables store) {
         consuming.add(store);
         store.broker.behaviour = (broker, event) -> {};
-        Destination destination = new Destination() {
+        store.publisher = new BrokerDestination() {
             @Override
             public int capacity() {
                 return consumerThreads.get()
@@ -61,16 +61,10 @@ class SharedChannelTest extends StoresFixture {
             public boolean tracksSends() {
                 return true;
             }
-        };
-        store.publisher = new Publisher() {
+
             @Override
             public CompletionStage<Void> publish(OutboxEvent event) {
                 return store.broker.publish(event);
-            }
-
-            @Override
-            public Destination destination(String channel) {
-                return destination;
             }
 
             @Override

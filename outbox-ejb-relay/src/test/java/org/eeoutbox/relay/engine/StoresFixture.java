@@ -93,7 +93,7 @@ abstract class StoresFixture {
         final AtomicInteger checks = new AtomicInteger();
         final AtomicInteger cleanups = new AtomicInteger();
         final AtomicInteger renewals = new AtomicInteger();
-        volatile Publisher publisher = broker;
+        volatile BrokerDestination publisher = broker;
         volatile Runnable check = () -> {};
         volatile Runnable beforeReading = () -> {};
         volatile Optional<Long> dueAt = Optional.empty();
@@ -217,8 +217,9 @@ abstract class StoresFixture {
                         config,
                         new RelayRuntime(
                                 this::thread, now::get, () -> 0.5, (event, cause) -> Trouble.CHANNEL, List.of()),
-                        new StoreRelay.Endpoints(first.name(), first.rows, first.backlog(), first.publisher),
-                        store -> ((Tables) store).publisher,
+                        new StoreRelay.Endpoints(
+                                first.name(), first.rows, first.backlog(), Destinations.all(first.publisher)),
+                        store -> Destinations.all(((Tables) store).publisher),
                         forgotten::add,
                         store -> store.store().equals(first.name()) ? List.of() : List.of(events),
                         true)),

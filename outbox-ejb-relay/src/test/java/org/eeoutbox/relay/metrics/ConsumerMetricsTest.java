@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
@@ -60,7 +61,8 @@ class ConsumerMetricsTest {
 
     private void call(Map<String, String> attributes, Throwable failure) {
         Envelope event = new Envelope(EventMetadata.of(attributes, Map.of()), null);
-        var ending = metrics.started(new Call("orders", "billing", "Billing.on", event, outcome));
+        var ending = metrics.started(
+                new Call("orders", "billing", "Billing.on", event, outcome, tenant -> Optional.empty()));
         now.addAndGet(7);
         ending.ended(failure);
     }

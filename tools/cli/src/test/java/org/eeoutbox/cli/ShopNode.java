@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
@@ -25,11 +23,12 @@ import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
-import org.eeoutbox.relay.engine.ConsumerNack;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
@@ -97,7 +96,12 @@ final class ShopNode {
                 () -> 0.5,
                 (event, cause) -> cause instanceof IOException ? Trouble.CHANNEL : Trouble.PERMANENT,
                 List.of(new Outages()));
-        Relay relay = new Relay(store(), this::publish, Set.of(CHANNEL), CONFIG, runtime);
+        Relay relay = new Relay(
+                store(),
+                Destinations.all(chains -> (row, result) -> result.accept(publish(row.event()))),
+                Set.of(CHANNEL),
+                CONFIG,
+                runtime);
         relay.start();
         try {
             await().atMost(TIMEOUT).pollInterval(DELAY).until(() -> {
@@ -121,22 +125,22 @@ final class ShopNode {
         return reader;
     }
 
-    private CompletionStage<Void> publish(OutboxEvent event) {
+    private SendResult publish(OutboxEvent event) {
         if (!brokerAvailable) {
-            return CompletableFuture.failedFuture(new IOException("Connection refused"));
+            return new SendResult.Refused(new IOException("Connection refused"));
         }
         if (!requestedWait.isZero()) {
-            return CompletableFuture.failedFuture(new ConsumerNack(
+            return new SendResult.Decided(
+                    SendResult.Decided.Kind.WAIT,
                     "Mailer.send",
                     new RetryAfterException("Too many requests", requestedWait),
-                    ConsumerNack.Kind.WAIT,
-                    Optional.of(requestedWait)));
+                    Optional.of(requestedWait));
         }
         if (event.message().payload().orElseThrow().length > maxBytes) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException("Record too large"));
+            return new SendResult.Refused(new IllegalArgumentException("Record too large"));
         }
         topic.add(event);
-        return CompletableFuture.completedFuture(null);
+        return SendResult.ACKED;
     }
 
     private JdbcOutboxStore store() {

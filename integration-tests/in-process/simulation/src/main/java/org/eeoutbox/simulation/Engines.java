@@ -8,7 +8,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.relay.engine.WorkerThreads;
@@ -21,7 +21,7 @@ record Engines(DeliveryEngine delivery, Relay relay) {
 
     /** Nodes share an application's beans, but each has its own store, which caches what it has read. */
     static Engines of(
-            Instance<Object> beans, DataSource source, WorkerThreads threads, UnaryOperator<Publisher> recording) {
+            Instance<Object> beans, DataSource source, WorkerThreads threads, UnaryOperator<Destinations> recording) {
         return of(beans, source, threads, recording, SPEED);
     }
 
@@ -29,14 +29,14 @@ record Engines(DeliveryEngine delivery, Relay relay) {
             Instance<Object> beans,
             DataSource source,
             WorkerThreads threads,
-            UnaryOperator<Publisher> recording,
+            UnaryOperator<Destinations> recording,
             int speed) {
         ChannelExtension channels = beans.select(ChannelExtension.class).get();
         DeliveryEngine delivery = channels.consumers().engine(beans, threads).orElseThrow();
         long origin = System.nanoTime();
         Relay relay = new Relay(
                 new JdbcOutboxStore(source, beans.select(Schema.class).get(), Settings.SHARDS, true),
-                recording.apply(delivery.publisher(channels.publisher(beans))),
+                recording.apply(delivery.destinations(channels.destinations(beans))),
                 channels.channels(),
                 channels.settings().orElseThrow().relay(),
                 new RelayRuntime(

@@ -6,28 +6,24 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.engine.Destination;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.simulation.host.Proxies;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Step;
 import org.eeoutbox.spi.OutboxStore.Claimed;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node: its engines, its threads and its link to the database. Thread-safe. */
@@ -52,7 +48,7 @@ final class Node {
         this.application = world.site().application(world.settings(), consumers);
         life = world.history().step(Step.Kind.NODE).on(name).with(consumers).begin();
         engines = application.call(
-                () -> Engines.of(application.beans(), world.site().source(), this::newThread, Recording::new));
+                () -> Engines.of(application.beans(), world.site().source(), this::newThread, this::recording));
     }
 
     static Node current() {
@@ -165,81 +161,51 @@ final class Node {
     }
 
     /** Records the rows that the relay hands to the consumers. */
-    private final class Recording implements Publisher {
+    private Destinations recording(Destinations destinations) {
+        return new Destinations(
+                channel -> recording(channel, destinations.byChannel().apply(channel)),
+                destinations.consumers(),
+                destinations.whyKept());
+    }
 
-        private final Publisher publisher;
+    private Destination recording(String channel, Destination destination) {
+        return Proxies.of(Destination.class, (method, arguments) -> switch (method.getName()) {
+            case "open" -> recording((Destination.Sends) Proxies.forward(destination, method, arguments));
+            case "capacity" ->
+                world.conditions().isStalled() && Tables.consumer(channel) != null ? 0 : destination.capacity();
+            default -> Proxies.forward(destination, method, arguments);
+        });
+    }
 
-        Recording(Publisher publisher) {
-            this.publisher = publisher;
-        }
+    private Destination.Sends recording(Destination.Sends sends) {
+        return new Destination.Sends() {
+            @Override
+            public void send(Claimed claimed, java.util.function.Consumer<SendResult> result) {
+                Step step = beginSend(claimed.isReplay() ? Step.Kind.RESEND : Step.Kind.SEND, claimed.event());
+                sends.send(claimed, ended -> {
+                    step.end(ended instanceof SendResult.Acked ? Step.Result.OK : Step.Result.FAILED);
+                    result.accept(ended);
+                });
+            }
 
-        @Override
-        public CompletionStage<Void> publish(OutboxEvent row) {
-            return send(Step.Kind.SEND, row, publisher::publish);
-        }
+            @Override
+            public void claimEnds() {
+                sends.claimEnds();
+            }
+        };
+    }
 
-        @Override
-        public CompletionStage<Void> replay(OutboxEvent row) {
-            return send(Step.Kind.RESEND, row, publisher::replay);
-        }
-
-        private CompletionStage<Void> send(
-                Step.Kind kind, OutboxEvent row, Function<OutboxEvent, CompletionStage<Void>> send) {
-            Step step = world.history()
-                    .step(kind)
-                    .on(name)
-                    .of(world.tables().event(new String(row.message().payload().orElseThrow(), UTF_8)))
-                    .consumer(Tables.consumer(row.channel()))
-                    .row(row.id())
-                    .request(row.message().headers().containsKey(Tables.REQUEST_HEADER) ? row.id() : null)
-                    .rowCreated(row.occurredAt())
-                    .begin();
-            lastSends.put(row.id(), step);
-            return send.apply(row)
-                    .whenComplete((done, failure) -> step.end(failure == null ? Step.Result.OK : Step.Result.FAILED));
-        }
-
-        /** A destination that opens a claim takes its events past the publisher. */
-        @Override
-        @SuppressWarnings("unchecked") // The parameter of Destination.open.
-        public Destination destination(String channel) {
-            Destination destination = publisher.destination(channel);
-            return Proxies.of(Destination.class, (method, arguments) -> switch (method.getName()) {
-                case "open" -> open(destination, (Supplier<List<List<Claimed>>>) arguments[0]);
-                case "capacity" ->
-                    world.conditions().isStalled() && Tables.consumer(channel) != null ? 0 : destination.capacity();
-                default -> Proxies.forward(destination, method, arguments);
-            });
-        }
-
-        private Optional<Destination.Sends> open(Destination destination, Supplier<List<List<Claimed>>> chains) {
-            Set<UUID> replays = chains.get().stream()
-                    .flatMap(List::stream)
-                    .filter(Claimed::isReplay)
-                    .map(claimed -> claimed.event().id())
-                    .collect(Collectors.toSet());
-            return destination.open(chains).map(sends -> new Destination.Sends() {
-                @Override
-                public CompletionStage<Void> send(OutboxEvent row) {
-                    Step.Kind kind = replays.contains(row.id()) ? Step.Kind.RESEND : Step.Kind.SEND;
-                    return Recording.this.send(kind, row, sends::send);
-                }
-
-                @Override
-                public void claimEnds() {
-                    sends.claimEnds();
-                }
-            });
-        }
-
-        @Override
-        public List<ServedConsumer> consumers() {
-            return publisher.consumers();
-        }
-
-        @Override
-        public void heartbeat() {
-            publisher.heartbeat();
-        }
+    private Step beginSend(Step.Kind kind, OutboxEvent row) {
+        Step step = world.history()
+                .step(kind)
+                .on(name)
+                .of(world.tables().event(new String(row.message().payload().orElseThrow(), UTF_8)))
+                .consumer(Tables.consumer(row.channel()))
+                .row(row.id())
+                .request(row.message().headers().containsKey(Tables.REQUEST_HEADER) ? row.id() : null)
+                .rowCreated(row.occurredAt())
+                .begin();
+        lastSends.put(row.id(), step);
+        return step;
     }
 }

@@ -58,7 +58,7 @@ final class Node {
         engine = channels.consumers().engine(beans, threads).orElseThrow();
         relay = new Relay(
                 beans.select(OutboxStore.class).get(),
-                engine.publisher(channels.publisher(beans)),
+                engine.destinations(channels.destinations(beans)),
                 channels.channels(),
                 channels.settings().orElseThrow().relay(),
                 new RelayRuntime(threads, System::nanoTime, Math::random, channels.classifier(beans), List.of(log())));

@@ -1,5 +1,8 @@
 package org.eeoutbox.relay.delivery.batch;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -7,18 +10,20 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
-import org.eeoutbox.relay.consumer.Dispatcher;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
-import org.eeoutbox.relay.delivery.call.Outstanding;
+import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.FailureText;
@@ -31,34 +36,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchDelivery implements Batcher {
 
-    /** A member of the batch's tenant. */
-    private record Routed(Member member, Route route) {}
-
-    private final Dispatcher dispatcher;
+    private final ConsumerSupport support;
     private final ChannelDeliveries channel;
     private final ConsumerSettings settings;
     private final BatchSize size;
-    private final Set<String> consumers;
+    private final Set<Recipient> consumers;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    private BatchDelivery(Dispatcher dispatcher, ChannelDeliveries channel) {
-        this.dispatcher = dispatcher;
+    private BatchDelivery(ChannelDeliveries channel, ConsumerSupport support) {
+        this.support = support;
         this.channel = channel;
-        this.settings = dispatcher.settings(channel.name());
+        this.settings = channel.channel().settings();
         this.size = new BatchSize(settings.batchSize(), settings.slowAfter(), System::nanoTime);
-        this.consumers = new CopyOnWriteArraySet<>(dispatcher.consumers(channel.name()));
-        consumers.forEach(consumer ->
-                dispatcher.whyNoBatches(channel.name(), consumer).ifPresent(reason -> exclude(consumer, reason)));
+        this.consumers = new CopyOnWriteArraySet<>(channel.recipients());
+        consumers.forEach(each -> each.consumer().whyNoBatches().ifPresent(reason -> exclude(each, reason)));
     }
 
     /** Logs the consumers whose declaration rules batches out. */
-    public static Batcher of(Dispatcher dispatcher, ChannelDeliveries channel) {
-        return dispatcher.settings(channel.name()).batchSize() > 1 ? new BatchDelivery(dispatcher, channel) : NONE;
+    public static Batcher of(ChannelDeliveries channel, ConsumerSupport support) {
+        return channel.channel().settings().batchSize() > 1 ? new BatchDelivery(channel, support) : NONE;
     }
 
-    private void exclude(String consumer, String reason) {
+    private void exclude(Recipient consumer, String reason) {
         if (consumers.remove(consumer)) {
-            ConsumerLog.NO_BATCHES.log(null, consumer, settings.key("batch-size"), reason);
+            ConsumerLog.NO_BATCHES.log(null, consumer.name(), settings.key("batch-size"), reason);
         }
     }
 
@@ -75,7 +76,7 @@ public final class BatchDelivery implements Batcher {
     @Override
     public void pause() {
         size.pause();
-        ConsumerLog.BATCH_ABORTED.limited(limiter, "", null, channel.name(), settings.key("batch-size"));
+        ConsumerLog.BATCH_ABORTED.limited(limiter, "", null, settings.channel(), settings.key("batch-size"));
     }
 
     @Override
@@ -86,28 +87,28 @@ public final class BatchDelivery implements Batcher {
     /**
      * Returns whether every transaction has committed.
      *
-     * @param members each aggregate's events, in order
+     * @param shares each aggregate's jobs, in order
      * @param current is given each transaction when it has begun, and null when it has ended
      */
-    boolean deliver(List<List<Member>> members, Watch watch, Consumer<@Nullable SharedTransaction> current) {
-        Route tenant = members.stream()
+    boolean deliver(List<List<Joinable.Share>> shares, Watch watch, Consumer<@Nullable SharedTransaction> current) {
+        Route tenant = shares.stream()
                 .flatMap(List::stream)
                 .findFirst()
-                .flatMap(first -> admit(first.event()))
+                .flatMap(first -> admit(first.events().get(0)))
                 .orElse(null);
         if (tenant == null) {
             return true;
         }
-        List<List<Routed>> lanes =
-                members.stream().map(lane -> ofTenant(lane, tenant)).toList();
+        List<List<Member>> lanes =
+                shares.stream().map(lane -> ofTenant(lane, tenant)).toList();
         EmptyQueues queues = new EmptyQueues(() -> lanes.stream()
                 .flatMap(List::stream)
                 .flatMap(each -> each.route().queues().stream())
                 .map(Route.Queue::aggregate)
                 .collect(Collectors.toSet()));
         boolean complete = true;
-        for (String consumer : consumers) {
-            ConsumerBatch batch = new ConsumerBatch(dispatcher, channel, consumer, tenant.scope(), watch);
+        for (Recipient consumer : consumers) {
+            ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);
             lanes.forEach(lane -> add(lane, consumer, batch, queues));
             if (batch.size() > 0 && !batch.run(current)) {
                 report(consumer, batch);
@@ -121,40 +122,46 @@ public final class BatchDelivery implements Batcher {
     }
 
     /** Empty also for a tenant whose store has only now become known, since the scheduler may be holding that store back. */
-    private Optional<Route> admit(Outstanding first) {
+    private Optional<Route> admit(Delivery first) {
         Routes routes = channel.routes();
-        String tenant = first.owned().tenant();
-        boolean storeWasUnknown = routes.lastStoreOf(tenant) == null;
-        return Optional.of(routes.admit(first.owned(), first.store()))
-                .filter(route -> route.admitted() && !(storeWasUnknown && routes.lastStoreOf(tenant) != null));
+        boolean storeWasUnknown = first.store() == null;
+        Route route = routes.admit(requireNonNull(first.batchable()), storeOfRow(first));
+        return route.admitted() && !(storeWasUnknown && first.store() != null) ? Optional.of(route) : Optional.empty();
+    }
+
+    private static @Nullable Tables storeOfRow(Delivery event) {
+        LocalRow row = event.row();
+        return row == null ? null : row.store();
     }
 
     /** The events of one local aggregate may have derived different tenants. */
-    private static List<Routed> ofTenant(List<Member> lane, Route tenant) {
-        return lane.stream()
-                .takeWhile(member -> Objects.equals(
-                        member.event().owned().tenant(), tenant.owned().tenant()))
-                .map(member -> new Routed(
-                        member,
-                        tenant.with(member.event().owned(), member.event().store())))
-                .toList();
+    private static List<Member> ofTenant(List<Joinable.Share> lane, Route tenant) {
+        List<Member> members = new ArrayList<>();
+        for (Joinable.Share share : lane) {
+            for (Delivery event : share.events()) {
+                if (!Objects.equals(event.tenant(), tenant.owned().tenant())) {
+                    return members;
+                }
+                Route route = tenant.with(requireNonNull(event.batchable()), storeOfRow(event));
+                members.add(new Member(event, route, share.revoked()));
+            }
+        }
+        return members;
     }
 
-    private void add(List<Routed> lane, String consumer, ConsumerBatch batch, EmptyQueues queues) {
-        for (Routed each : lane) {
-            if (!mayJoin(each, consumer, queues)
-                    || !batch.add(each.member(), each.route().event())) {
+    private static void add(List<Member> lane, Recipient consumer, ConsumerBatch batch, EmptyQueues queues) {
+        for (Member each : lane) {
+            if (!mayJoin(each, consumer.hold(), queues) || !batch.add(each)) {
                 break; // Its successors must not pass it.
             }
         }
     }
 
-    private boolean mayJoin(Routed event, String consumer, EmptyQueues ofBatch) {
-        LocalRow row = event.member().event().row();
+    private static boolean mayJoin(Member event, @Nullable Hold hold, EmptyQueues ofBatch) {
+        LocalRow row = event.delivery().row();
         if (row != null && !row.isClaimed()) {
             return false;
         }
-        Hold hold = channel.holds().get(consumer);
         try {
             return hold == null || hold.isClear(event.route(), row == null ? ofBatch : row.queues());
         } catch (RuntimeException e) {
@@ -163,21 +170,22 @@ public final class BatchDelivery implements Batcher {
     }
 
     /** Names only the classes of a failure. An event that is at fault fails again alone, and is then logged in full. */
-    private void report(String consumer, ConsumerBatch batch) {
+    private void report(Recipient recipient, ConsumerBatch batch) {
+        String consumer = recipient.name();
         Throwable cause = batch.failure().orElse(null);
         if (batch.difference().isPresent()) {
-            exclude(consumer, batch.difference().get());
-        } else if (cause != null && channel.caller().isConflict(cause)) {
+            exclude(recipient, batch.difference().get());
+        } else if (cause != null && channel.judge().isConflict(cause)) {
             size.pause();
             ConsumerLog.BATCH_DEADLOCK.limited(
-                    limiter, "", null, consumer, channel.name(), settings.key("concurrency"));
+                    limiter, "", null, consumer, settings.channel(), settings.key("concurrency"));
         } else if (cause != null) {
             ConsumerLog.BATCH_FAILED.limited(
                     limiter,
                     consumer,
                     () -> List.of(
                             batch.size(),
-                            channel.name(),
+                            settings.channel(),
                             consumer,
                             batch.isWithdrawn()
                                     ? "it was too slow, or one of its events was withdrawn"

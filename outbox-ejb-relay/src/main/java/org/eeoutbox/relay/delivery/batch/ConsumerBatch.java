@@ -1,28 +1,29 @@
 package org.eeoutbox.relay.delivery.batch;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
-import org.eeoutbox.relay.consumer.Dispatcher;
-import org.eeoutbox.relay.consumer.Invocation;
 import org.eeoutbox.relay.consumer.TenantScope;
-import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.consumer.TypedConsumer.Selection;
+import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
 /** One consumer's calls for several events of one tenant, in one transaction. Used once, by one thread. */
 final class ConsumerBatch {
 
-    private record Selected(Member member, Dispatcher.Selection selection) {}
+    private record Selected(Member member, Selection selection) {}
 
-    private final Dispatcher dispatcher;
-    private final ChannelDeliveries channel;
-    private final String consumer;
+    private final Recipient recipient;
+    private final TypedConsumer consumer;
+    private final ConsumerSupport support;
     private final TenantScope tenant;
     private final Watch watch;
     private final List<Selected> events = new ArrayList<>();
@@ -31,24 +32,20 @@ final class ConsumerBatch {
     private boolean watchingCommit;
     private boolean withdrawn;
 
-    ConsumerBatch(Dispatcher dispatcher, ChannelDeliveries channel, String consumer, TenantScope tenant, Watch watch) {
-        this.dispatcher = dispatcher;
-        this.channel = channel;
-        this.consumer = consumer;
+    ConsumerBatch(Recipient recipient, ConsumerSupport support, TenantScope tenant, Watch watch) {
+        this.recipient = recipient;
+        this.consumer = recipient.consumer();
+        this.support = support;
         this.tenant = tenant;
         this.watch = watch;
     }
 
     /** Adds an event, unless it has to be delivered singly. */
-    boolean add(Member member, Envelope event) {
+    boolean add(Member member) {
         try {
-            Dispatcher.Selection selection = dispatcher.select(
-                    channel.name(),
-                    consumer,
-                    event,
-                    tenant,
-                    member.event().attempt().apply(consumer));
-            return selection.methods().size() <= 1 && events.add(new Selected(member, selection));
+            Attempt attempt = member.delivery().entry(consumer.name()).next(Optional.empty());
+            Selection selection = consumer.select(member.route().event(), tenant, attempt);
+            return selection.calls().size() <= 1 && events.add(new Selected(member, selection));
         } catch (RuntimeException unreadable) {
             return false; // Its single delivery fails with the cause.
         }
@@ -71,7 +68,7 @@ final class ConsumerBatch {
             committed = tenant.call(() -> {
                 TenantScope steps = tenant.steps(() -> shared.orElseThrow()
                         .noteDifference("it or one of its interceptors does not restore the tenant"));
-                return dispatcher.support().share(transaction -> {
+                return support.share(transaction -> {
                     shared = Optional.of(transaction);
                     current.accept(transaction);
                     return callAll(transaction, steps);
@@ -82,36 +79,32 @@ final class ConsumerBatch {
         } finally {
             withdrawn |= watchingCommit && !watch.end();
             current.accept(null);
-            dispatcher.support().resetTransaction();
+            support.resetTransaction();
         }
         if (!committed || withdrawn) {
             return false;
         }
-        events.forEach(each -> each.member().event().consumers().remove(consumer));
+        events.forEach(each -> each.member().delivery().entry(consumer.name()).after(Verdict.DONE));
         return true;
     }
 
     /** Returns whether the transaction may commit. */
     private boolean callAll(SharedTransaction transaction, TenantScope steps) {
-        Duration lockTimeout = dispatcher.settings(channel.name()).slowAfter();
-        steps.call(() -> dispatcher.inRequest(() -> {
-            transaction.begin(consumer, lockTimeout);
-            return true;
-        }));
+        consumer.begin(transaction, steps);
         Call last = null;
         for (int i = 0; i < events.size() && transaction.difference().isEmpty(); i++) {
-            Dispatcher.Selection selection = events.get(i).selection();
-            if (selection.methods().isEmpty()) {
-                dispatcher.skip(channel.name(), consumer, selection.event().metadata(), steps);
+            Selection selection = events.get(i).selection();
+            if (selection.calls().isEmpty()) {
+                consumer.skip(selection.event().metadata(), steps);
             }
-            for (Invocation method : selection.methods()) {
-                last = method.call();
+            for (Call call : selection.calls()) {
+                last = call;
                 last.outcome().join(transaction);
                 if (!events.get(i).member().mayBeCalled(transaction, i == 0) || !begin(last)) {
                     withdrawn = true;
                     return false;
                 }
-                failure = channel.caller().invoke(method, steps);
+                failure = recipient.observed(call, steps);
                 withdrawn = !watch.end();
                 if (failure.isEmpty() && transaction.hasCallCommitted()) {
                     return true;

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs the jobs that the scheduler has gathered, and finishes those whose event has reached all its consumers. */
 final class JobBatch implements Batcher.Batch {
 
-    private record Joined(Job.Task task, Joinable.Share share) {}
-
     private final BatchDelivery delivery;
     private final List<List<Batcher.Part>> lanes;
 
@@ -33,9 +31,9 @@ final class JobBatch implements Batcher.Batch {
     public Job.Next run(Watch watch) {
         List<Runnable> leaves = new ArrayList<>();
         try {
-            List<List<Joined>> joined =
+            List<List<Joinable.Share>> joined =
                     lanes.stream().map(lane -> join(lane, leaves)).toList();
-            if (!delivery.deliver(joined.stream().map(JobBatch::members).toList(), watch, transaction::set)) {
+            if (!delivery.deliver(joined, watch, transaction::set)) {
                 return Job.Next.finish(() -> {});
             }
             List<Runnable> actions = new ArrayList<>();
@@ -48,33 +46,25 @@ final class JobBatch implements Batcher.Batch {
         }
     }
 
-    private static List<Joined> join(List<Batcher.Part> lane, List<Runnable> leaves) {
-        List<Joined> joined = new ArrayList<>();
+    private static List<Joinable.Share> join(List<Batcher.Part> lane, List<Runnable> leaves) {
+        List<Joinable.Share> joined = new ArrayList<>();
         for (Batcher.Part part : lane) {
             Joinable.Share share = ((Joinable) part.task()).join(part.events()).orElse(null);
             if (share == null) {
                 break;
             }
             leaves.add(share.leave());
-            joined.add(new Joined(part.task(), share));
+            joined.add(share);
         }
         return joined;
     }
 
-    private static List<Member> members(List<Joined> lane) {
-        return lane.stream()
-                .map(Joined::share)
-                .flatMap(share -> share.events().stream().map(event -> new Member(event, share.revoked())))
-                .toList();
-    }
-
     /** A job with no consumer left makes no call when it runs, and only says how it is acked. */
-    private static int finish(List<Joined> lane, Watch watch, List<Runnable> actions) {
+    private static int finish(List<Joinable.Share> lane, Watch watch, List<Runnable> actions) {
         int count = 0;
-        for (Joined each : lane) {
-            Runnable action = each.share().events().get(0).isDone()
-                    ? each.task().run(watch).finish()
-                    : null;
+        for (Joinable.Share each : lane) {
+            Runnable action =
+                    each.events().get(0).isDelivered() ? each.task().run(watch).finish() : null;
             if (action == null) {
                 break;
             }

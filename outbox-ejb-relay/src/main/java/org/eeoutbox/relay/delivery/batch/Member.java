@@ -2,15 +2,16 @@ package org.eeoutbox.relay.delivery.batch;
 
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
-import org.eeoutbox.relay.delivery.call.Outstanding;
+import org.eeoutbox.relay.delivery.route.Route;
 
 /**
  * An event of a batch.
  *
  * @param revoked whether its partition has gone to another node
  */
-record Member(Outstanding event, BooleanSupplier revoked) {
+record Member(Delivery delivery, Route route, BooleanSupplier revoked) {
 
     /**
      * Whether the event is still this node's to deliver. Ask just before its call.
@@ -21,7 +22,7 @@ record Member(Outstanding event, BooleanSupplier revoked) {
      * @param first whether no call of the batch has come before
      */
     boolean mayBeCalled(SharedTransaction transaction, boolean first) {
-        LocalRow row = event.row();
+        LocalRow row = delivery.row();
         if (revoked.getAsBoolean()) {
             return false;
         }

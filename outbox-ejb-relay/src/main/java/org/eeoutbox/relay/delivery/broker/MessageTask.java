@@ -2,13 +2,12 @@ package org.eeoutbox.relay.delivery.broker;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -19,6 +18,7 @@ import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
 import org.eeoutbox.relay.delivery.schedule.Job;
@@ -40,7 +40,6 @@ final class MessageTask implements Joinable, StoreGate.Task {
     private final String id;
     private final Object lane;
     private final AckWindow.Slot slot;
-    private final InPlaceRetries retries = new InPlaceRetries();
 
     /** Takes the message's place in the window. The event is null if the message cannot be read. */
     MessageTask(
@@ -55,7 +54,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
         this.assignment = assignment;
         this.delivery = delivery;
         this.id = event == null ? "without id" : Call.idOf(event);
-        this.lane = subscriber.laneOf(event, delivery.affinity());
+        this.lane = subscriber.laneOf(event, delivery);
         this.slot = window.add(
                 assignment, lane, event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
     }
@@ -71,7 +70,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
     /** A revoked message is only dropped, and need not wait for its store. */
     @Override
     public Affinity affinity() {
-        return assignment.isRevoked() ? Affinity.NONE : delivery.affinity();
+        return assignment.isRevoked() ? Affinity.NONE : delivery;
     }
 
     @Override
@@ -81,9 +80,9 @@ final class MessageTask implements Joinable, StoreGate.Task {
 
     @Override
     public Optional<Share> join(int events) {
-        return delivery.outstanding()
-                .filter(each -> mayStart() && assignment.begin())
-                .map(each -> new Share(List.of(each), assignment::isRevoked, assignment::end));
+        return delivery.batchable() != null && mayStart() && assignment.begin()
+                ? Optional.of(new Share(this, List.of(delivery), assignment::isRevoked, assignment::end))
+                : Optional.empty();
     }
 
     private boolean mayStart() {
@@ -107,13 +106,11 @@ final class MessageTask implements Joinable, StoreGate.Task {
                 window.failed(slot);
                 return assignment.isRevoked() ? drop() : STAY;
             }
-            Set<String> notDue = retries.notDue(System.nanoTime());
-            Map<String, Action> actions = delivery.run(watch.onlyWhile(() -> !assignment.isRevoked()), notDue);
-            if (actions.values().stream().anyMatch(action -> action.is(Action.Type.RELEASE))) {
+            Action action = delivery.run(watch.onlyWhile(() -> !assignment.isRevoked()));
+            if (action.is(Action.Type.RELEASE)) {
                 return drop();
             }
-            retries.record(notDue, actions, System.nanoTime());
-            Job.Next next = retries.isEmpty() ? ack() : retryOrGiveUp(actions);
+            Job.Next next = action.is(Action.Type.ACK) ? ack() : retryOrGiveUp(action);
             responds = next.finish() != null;
             return responds || !assignment.isRevoked() ? next : drop();
         } finally {
@@ -123,37 +120,43 @@ final class MessageTask implements Joinable, StoreGate.Task {
         }
     }
 
-    private Job.Next retryOrGiveUp(Map<String, Action> latest) {
-        if (!retries.hasFailure()) {
-            return Job.Next.retryAfter(retries.untilDue(System.nanoTime()));
+    /** The message stays unacked while it is retried. */
+    private Job.Next retryOrGiveUp(Action action) {
+        Failure failure = action.failure().orElse(null);
+        if (failure != null) {
+            window.failed(slot);
+            reportStall();
+            if (subscriber.isStopped()) {
+                return STAY;
+            }
+            if (action.givesUp()) {
+                Job.Next next = action.is(Action.Type.SKIP) ? skip() : nack(failure.cause());
+                subscriber.log().givenUp(id, action, failure);
+                return next;
+            }
+            delivery.all()
+                    .filter(Entry::isOfLatestRun)
+                    .flatMap(each -> each.action().stream())
+                    .filter(each -> !each.givesUp())
+                    .forEach(each ->
+                            each.failure().ifPresent(own -> subscriber.log().retrying(id, each, own)));
         }
-        window.failed(slot);
-        latest.entrySet().stream()
-                .filter(each -> each.getValue().failure().isPresent())
-                .findFirst()
-                .or(retries::firstWait)
-                .ifPresent(first -> subscriber
-                        .stalls()
-                        .retrying(
-                                this,
-                                id,
-                                first.getKey(),
-                                first.getValue().failure().orElseThrow()));
-        if (subscriber.isStopped()) {
-            return STAY;
+        return Job.Next.retryAfter(action.delay().toNanos());
+    }
+
+    /** Reports the first failure of the latest run, or else a wait that still lasts. */
+    private void reportStall() {
+        Stream<Entry> waiting = delivery.all()
+                .filter(each ->
+                        each.action().filter(last -> last.is(Action.Type.WAIT)).isPresent());
+        for (Entry entry : Stream.concat(delivery.all().filter(Entry::isOfLatestRun), waiting)
+                .toList()) {
+            Optional<Failure> failure = entry.action().flatMap(Action::failure);
+            if (failure.isPresent()) {
+                subscriber.stalls().retrying(this, id, entry.consumer(), failure.get());
+                return;
+            }
         }
-        Action last = retries.givenUp().orElse(null);
-        if (last == null) {
-            latest.values().stream()
-                    .filter(action -> !action.givesUp())
-                    .forEach(action -> action.failure()
-                            .ifPresent(failure -> subscriber.log().retrying(id, action, failure)));
-            return Job.Next.retryAfter(retries.untilDue(System.nanoTime()));
-        }
-        Failure failure = last.failure().orElseThrow();
-        Job.Next next = last.is(Action.Type.SKIP) ? skip() : nack(failure.cause());
-        subscriber.log().givenUp(id, last, failure);
-        return next;
     }
 
     /** Sends no response. The connector delivers the message again, here or elsewhere. */

@@ -1,58 +1,71 @@
 package org.eeoutbox.relay.delivery.call;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RelayedEvent;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
-import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.rules.Attempts;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the deliveries of one channel's events and parked copies, and holds what they share. Thread-safe. */
 public final class ChannelDeliveries {
 
-    private final String channel;
-    private final Dispatcher dispatcher;
-    private final Caller caller;
+    private final ConsumerChannel channel;
     private final Routes routes;
-    private final Map<String, Hold> holds;
+    private final Judge judge;
+    private final List<CallObserver> observers;
+    private final List<Recipient> recipients;
     private final OnFailure onFailure;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    /** The holds are by consumer. Without them nothing is parked, whatever {@code on-failure} says. */
+    /**
+     * Creates the channel's recipients.
+     *
+     * @param observers a live list
+     * @param wakeRelay is told the store and the shard of each new copy; without it nothing is parked, whatever {@code on-failure} says
+     */
     public ChannelDeliveries(
-            String channel, Dispatcher dispatcher, Caller caller, Routes routes, Map<String, Hold> holds) {
+            ConsumerChannel channel,
+            Routes routes,
+            Judge judge,
+            List<CallObserver> observers,
+            @Nullable BiConsumer<String, ShardId> wakeRelay) {
         this.channel = channel;
-        this.dispatcher = dispatcher;
-        this.caller = caller;
         this.routes = routes;
-        this.holds = holds;
-        ConsumerSettings settings = dispatcher.settings(channel);
-        this.onFailure = settings.parks() && holds.isEmpty() ? OnFailure.RETRY : settings.onFailure();
+        this.judge = judge;
+        this.observers = observers;
+        ConsumerSettings settings = channel.settings();
+        this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
+        List<Recipient> all = new ArrayList<>();
+        for (TypedConsumer consumer : channel.consumers()) {
+            Hold hold = settings.parks() && wakeRelay != null ? new Hold(consumer, wakeRelay) : null;
+            all.add(new Recipient(consumer, hold, judge, observers, limiter));
+        }
+        this.recipients = List.copyOf(all);
     }
 
     /** A broker's message. If the reader fails, so does each run until it succeeds. */
@@ -60,102 +73,45 @@ public final class ChannelDeliveries {
         return new EventDelivery(this, () -> routes.identify(reader.get()), null);
     }
 
-    /** Takes a message's id and type from the headers that the channel names, if it does. */
-    public Envelope identify(Envelope event) {
-        return dispatcher.foreign(channel).identify(event);
-    }
-
     /** An event of a local channel, with the CloudEvents source of the application. */
     public Delivery local(LocalRow row, String source) {
         return new EventDelivery(this, () -> routes.identify(relayed(Envelope.of(row.event(), source))), row);
     }
 
-    /**
-     * A parked copy, or an operator's request to reprocess an event.
-     *
-     * @param source the CloudEvents source of the application
-     * @param honoured selects the recorded failures that take the place of the copy's first call
-     */
-    public Delivery parked(LocalRow copy, String consumer, String source, Predicate<Failure> honoured) {
-        Optional<Failure> recorded = RecordedFailure.of(copy.event().message(), consumer)
-                .filter(failure -> copy.isUntried() && honoured.test(failure));
-        return new CopyDelivery(this, copy, consumer, source, recorded);
-    }
-
-    /** Why a parked event has to stay for another version of its consumer, if it has to. */
-    public Optional<String> whyUnknown(String consumer, OutboxEvent parked) {
-        if (isRequest(parked)) {
-            return methodFor(consumer, parked).isPresent()
-                    ? Optional.empty()
-                    : Optional.of("It is to be reprocessed, and the consumer of the deployment that found it does not"
-                            + " take its type.");
-        }
-        return Optional.ofNullable(parked.message().headers().get(ParkedCopy.METHOD))
-                .filter(method -> dispatcher.settings(channel).unknownTypes() != UnknownTypes.SKIP)
-                .filter(method -> methodFor(consumer, parked).isEmpty())
-                .map(method -> "It was parked for " + method
-                        + ", and the consumer of the deployment that found it does not take it.");
-    }
-
-    private Optional<String> methodFor(String consumer, OutboxEvent parked) {
-        try {
-            Envelope event = isRequest(parked)
-                    ? requested(parked, /* source= */ "")
-                    : new Envelope(ParkedCopy.metadata(parked.message().headers()), null);
-            return dispatcher.methodFor(channel, consumer, identify(event).metadata());
-        } catch (RuntimeException unreadable) {
-            return Optional.of(consumer); // Its delivery fails with the cause.
-        }
-    }
-
-    public String name() {
+    public ConsumerChannel channel() {
         return channel;
-    }
-
-    public Caller caller() {
-        return caller;
     }
 
     public Routes routes() {
         return routes;
     }
 
-    /** By consumer; empty unless the channel parks. */
-    public Map<String, Hold> holds() {
-        return holds;
+    public Judge judge() {
+        return judge;
     }
 
-    List<String> consumers() {
-        return dispatcher.consumers(channel);
+    /** In the order in which they are called. */
+    public List<Recipient> recipients() {
+        return recipients;
     }
 
-    boolean isLocal() {
-        return dispatcher.isLocal(channel);
+    /** New entries for some of its consumers. */
+    List<Entry> entries(List<Recipient> consumers, Source source, @Nullable LocalRow row) {
+        List<Entry> entries = new ArrayList<>(consumers.size());
+        for (Recipient each : consumers) {
+            entries.add(entry(each.name(), each.consumer().policy(), source, row));
+        }
+        return entries;
     }
 
-    Turns turns(Source source, @Nullable LocalRow row) {
-        int used = row == null ? 0 : row.attempts();
-        // On any other channel, the mark would be a producer's header.
-        Optional<UUID> request = Optional.ofNullable(source == Source.PARKED_COPY ? row : null)
-                .map(LocalRow::event)
-                .filter(ChannelDeliveries::isRequest)
-                .map(OutboxEvent::id);
-        return new Turns(caller, new Attempts(source, onFailure, dispatcher.retries(channel), used), row, request);
+    /** A new entry for an event as a whole. */
+    Entry whole(Source source, @Nullable LocalRow row) {
+        return entry("", channel.policy(), source, row);
     }
 
-    static boolean isRequest(OutboxEvent copy) {
-        return ReprocessRequest.isMarked(copy.message().headers());
-    }
-
-    /** The event that a request to reprocess repeats, as it was received. */
-    Envelope requested(OutboxEvent request, String source) {
-        return ReprocessRequest.event(request, channel)
-                .map(event -> Envelope.of(event, source))
-                .orElseGet(() -> ParkedCopy.restore(request.message(), /* followsSkip= */ false));
-    }
-
-    void reportFailure() {
-        dispatcher.reportFailure(channel);
+    private Entry entry(String consumer, RetryPolicy policy, Source source, @Nullable LocalRow row) {
+        return new Entry(
+                consumer, new Rules(source, onFailure, policy, Math::random), row == null ? 0 : row.attempts());
     }
 
     /** Marks an event as one whose order the relay has kept, so that the inbox waits for no predecessor. */
@@ -164,57 +120,34 @@ public final class ChannelDeliveries {
     }
 
     /** The copy to park for a consumer, in the queue of an aggregate. */
-    OutboxMessage copy(String consumer, Envelope event, Aggregate aggregate) {
-        return ParkedCopy.of(Parking.channel(channel, consumer), event, aggregate, purpose(consumer, event.metadata()));
+    OutboxMessage copy(Recipient consumer, Envelope event, Aggregate aggregate) {
+        return ParkedCopy.of(
+                Parking.channel(channel.name(), consumer.name()),
+                event,
+                aggregate,
+                purpose(consumer, event.metadata()));
     }
 
     /** The header that says why a consumer gets a copy. */
-    private Map.Entry<String, String> purpose(String consumer, EventMetadata event) {
-        return takenBy(consumer, event)
-                .map(method -> Map.entry(ParkedCopy.METHOD, method))
-                .or(() -> holds.keySet().stream()
-                        .filter(other -> takenBy(other, event).isPresent())
-                        .findFirst()
-                        .map(other -> Map.entry(ParkedCopy.TAKEN_BY, other)))
-                .orElseGet(() -> Map.entry(ParkedCopy.UNKNOWN_TO, ParkedCopy.names(holds.keySet())));
-    }
-
-    private Optional<String> takenBy(String consumer, EventMetadata event) {
-        return event.attribute("type").flatMap(type -> dispatcher.methodFor(channel, consumer, event));
-    }
-
-    void logParked(String consumer, Envelope event, UUID copy) {
-        ConsumerLog.PARKED.limited(
-                limiter, consumer, null, Call.idOf(event), channel, consumer, copy, Parking.channel(channel, consumer));
-    }
-
-    /**
-     * Parks a delivered copy for the consumers that were added for its type after it was parked, and so have none of their own.
-     * Returns false if an operator has removed or changed the copy meanwhile.
-     */
-    boolean handOver(LocalRow copy, String consumer, EventMetadata event) {
-        OutboxMessage message = copy.event().message();
-        boolean failsUnknown = dispatcher.settings(channel).unknownTypes() == UnknownTypes.FAIL;
-        for (Map.Entry<String, Hold> other : holds.entrySet()) {
-            Hold hold = other.getValue();
-            boolean owed =
-                    !other.getKey().equals(consumer) && ParkedCopy.mayBeOwedTo(message, other.getKey(), failsUnknown);
-            String method = owed ? takenBy(other.getKey(), event).orElse(null) : null;
-            if (method != null
-                    && hold.park(copy.store(), ParkedCopy.forAnother(message, hold.channel(), method), copy.event())
-                            .isEmpty()) {
-                return false;
+    private Map.Entry<String, String> purpose(Recipient consumer, EventMetadata event) {
+        Optional<String> method = consumer.methodFor(event);
+        if (method.isPresent()) {
+            return Map.entry(ParkedCopy.METHOD, method.get());
+        }
+        for (Recipient other : recipients) {
+            if (other.methodFor(event).isPresent()) {
+                return Map.entry(ParkedCopy.TAKEN_BY, other.name());
             }
         }
-        return true;
+        return Map.entry(
+                ParkedCopy.UNKNOWN_TO,
+                ParkedCopy.names(recipients.stream().map(Recipient::name).toList()));
     }
 
-    /** Moves a consumer's order check past an event that is skipped, if its successors would otherwise be rejected. */
-    void drop(String consumer, Supplier<Route> event) {
-        ConsumerSupport inbox = dispatcher.support();
-        if (dispatcher.isIdempotent(channel, consumer) && inbox.rejectsGaps(consumer)) {
-            Route route = event.get();
-            route.scope().run(() -> inbox.drop(route.event().metadata(), consumer));
-        }
+    /** Logs and counts an event of a retired tenant, which gets no call. */
+    void drop(Route route) {
+        String tenant = String.valueOf(route.owned().tenant());
+        ConsumerLog.RETIRED.limited(limiter, tenant, null, Call.idOf(route.event()), channel.name(), tenant);
+        observers.forEach(observer -> Recipient.quietly(() -> observer.dropped(channel.name())));
     }
 }

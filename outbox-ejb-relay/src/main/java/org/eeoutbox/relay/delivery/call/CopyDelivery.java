@@ -1,22 +1,28 @@
 package org.eeoutbox.relay.delivery.call;
 
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.tenant.TenantNames;
-import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
-import org.eeoutbox.relay.delivery.route.Affinity;
+import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
@@ -24,92 +30,157 @@ import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery of a parked copy, or of an operator's request to reprocess an event, to the one consumer that it is for. */
-final class CopyDelivery implements Delivery, Affinity {
+public final class CopyDelivery extends Delivery {
 
     private static final Duration BEHIND_OWN_QUEUE = Duration.ofSeconds(2);
 
-    private final ChannelDeliveries channel;
+    private final ChannelDeliveries deliveries;
+    private final ConsumerChannel channel;
     private final Routes routes;
-    private final Turns turns;
+    private final Recipient consumer;
     private final LocalRow copy;
-    private final String consumer;
     private final String source;
     private final Optional<Failure> recorded;
     private volatile @Nullable String tenant;
-    private volatile boolean delivered;
 
-    /** A recorded failure takes the place of the copy's first call. */
-    CopyDelivery(ChannelDeliveries channel, LocalRow copy, String consumer, String source, Optional<Failure> recorded) {
-        this.channel = channel;
-        this.routes = channel.routes();
-        this.turns = channel.turns(Source.PARKED_COPY, copy);
-        this.copy = copy;
+    /**
+     * Creates the delivery.
+     *
+     * @param source the CloudEvents source of the application
+     * @param honoured selects the recorded failures that take the place of the copy's first call
+     */
+    public CopyDelivery(
+            ChannelDeliveries deliveries,
+            Recipient consumer,
+            LocalRow copy,
+            String source,
+            Predicate<Failure> honoured) {
+        super(
+                deliveries.whole(Source.PARKED_COPY, copy),
+                deliveries.entries(List.of(consumer), Source.PARKED_COPY, copy),
+                copy);
+        OutboxMessage message = copy.event().message();
+        this.deliveries = deliveries;
+        this.channel = deliveries.channel();
+        this.routes = deliveries.routes();
         this.consumer = consumer;
+        this.copy = copy;
         this.source = source;
-        this.recorded = recorded;
-        this.tenant = ParkedCopy.tenant(copy.event().message())
-                .or(() -> TenantNames.of(copy.event().message()))
-                .orElse(null);
+        this.recorded = RecordedFailure.of(message, consumer.name())
+                .filter(failure -> copy.isUntried() && honoured.test(failure));
+        this.tenant =
+                ParkedCopy.tenant(message).or(() -> TenantNames.of(message)).orElse(null);
+    }
+
+    /** Why a copy has to stay for another version of its consumer, if it has to. */
+    public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy) {
+        if (isRequest(copy)) {
+            return takes(consumer, copy)
+                    ? Optional.empty()
+                    : Optional.of("It is to be reprocessed, and the consumer of the deployment that found it does not"
+                            + " take its type.");
+        }
+        String method = copy.message().headers().get(ParkedCopy.METHOD);
+        return method == null
+                        || consumer.channel().settings().unknownTypes() == UnknownTypes.SKIP
+                        || takes(consumer, copy)
+                ? Optional.empty()
+                : Optional.of("It was parked for " + method
+                        + ", and the consumer of the deployment that found it does not take it.");
+    }
+
+    private static boolean takes(TypedConsumer consumer, OutboxEvent copy) {
+        ConsumerChannel channel = consumer.channel();
+        try {
+            Envelope event = isRequest(copy)
+                    ? requested(copy, channel, /* source= */ "")
+                    : new Envelope(ParkedCopy.metadata(copy.message().headers()), null);
+            return consumer.methodFor(channel.identify(event).metadata()).isPresent();
+        } catch (RuntimeException unreadable) {
+            return true; // Its delivery fails with the cause.
+        }
+    }
+
+    private static boolean isRequest(OutboxEvent copy) {
+        return ReprocessRequest.isMarked(copy.message().headers());
+    }
+
+    /** The event that a request to reprocess repeats, as it was received. */
+    private static Envelope requested(OutboxEvent request, ConsumerChannel channel, String source) {
+        return ReprocessRequest.event(request, channel.name())
+                .map(event -> Envelope.of(event, source))
+                .orElseGet(() -> ParkedCopy.restore(request.message(), /* followsSkip= */ false));
     }
 
     @Override
-    public Map<String, Action> run(Watch watch, Set<String> leftOut) {
-        turns.beginRun();
-        Action action;
+    protected boolean giveTurns(Watch watch) {
+        Entry entry = entries().get(0);
         try {
             if (!copy.isUnchanged()) {
-                action = turns.after(consumer, Verdict.ABANDONED);
-            } else {
-                action = recorded.isPresent() ? turns.after(consumer, recorded.get()) : deliver(watch);
+                return false;
             }
+            Action action = recorded.isPresent() ? entry.after(recorded.get()) : deliver(entry, watch);
+            return !action.is(Action.Type.RELEASE);
         } catch (RuntimeException e) {
             // For example, an operator has repaired its headers wrongly.
-            action = turns.afterOwnFailure(consumer, e);
+            consumer.afterOwnFailure(entry, e);
+            return true;
         }
-        delivered = action.is(Action.Type.ACK);
-        return delivered ? Map.of() : Map.of(consumer, action);
     }
 
-    private Action deliver(Watch watch) {
-        OutboxMessage message = copy.event().message();
+    private Action deliver(Entry entry, Watch watch) {
+        OutboxEvent row = copy.event();
         Tables store = copy.store();
         boolean local = channel.isLocal();
-        boolean request = ChannelDeliveries.isRequest(copy.event());
+        boolean request = isRequest(row);
         Envelope event = channel.identify(
                 request
-                        ? channel.requested(copy.event(), source)
-                        : ParkedCopy.restore(message, store.parking().get().followsSkip(copy.event(), consumer)));
+                        ? requested(row, channel, source)
+                        : ParkedCopy.restore(
+                                row.message(), store.parking().get().followsSkip(row, consumer.name())));
         boolean storeWasUnknown = store() == null;
         Route route =
                 routes.admit(routes.identify(local ? ChannelDeliveries.relayed(event) : event), local ? store : null);
         tenant = route.owned().tenant();
         if (route.state() == TenantState.RETIRED) {
-            channel.caller().drop(route);
-            return turns.after(consumer, Verdict.DONE);
+            deliveries.drop(route);
+            return entry.after(Verdict.DONE);
         }
         if (storeWasUnknown && store() != null) {
-            return turns.after(consumer, Verdict.NotCalled.STORE_FOUND);
+            return entry.after(Verdict.NotCalled.STORE_FOUND);
         }
-        Hold hold = channel.holds().get(consumer);
-        if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, message)) {
+        Hold hold = consumer.hold();
+        if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, row.message())) {
             Exception reason = new RetryAfterException(
                     "Earlier events of its aggregate are parked under its tenant.", BEHIND_OWN_QUEUE);
-            return turns.after(consumer, new Failure(Verdict.Kind.WAIT, consumer, reason, BEHIND_OWN_QUEUE));
+            return entry.after(new Failure(Verdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
         }
-        Action action = turns.call(consumer, route, watch);
-        return action.is(Action.Type.ACK) && !request && !channel.handOver(copy, consumer, event.metadata())
-                ? turns.after(consumer, Verdict.ABANDONED)
-                : action;
+        Action action = consumer.call(entry, route, request ? Optional.of(row.id()) : Optional.empty(), watch);
+        return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
     }
 
-    @Override
-    public void timedOut(Call call, Throwable cause) {
-        turns.timedOut(call, cause);
-    }
-
-    @Override
-    public Affinity affinity() {
-        return this;
+    /**
+     * Parks the delivered copy for the consumers that were added for its type after it was parked, and so have none of their own.
+     * Returns false if an operator has removed or changed the copy meanwhile.
+     */
+    private boolean handOver(EventMetadata event) {
+        OutboxMessage message = copy.event().message();
+        boolean failsUnknown = channel.settings().unknownTypes() == UnknownTypes.FAIL;
+        for (Recipient other : deliveries.recipients()) {
+            Hold hold = other.hold();
+            if (hold == null
+                    || other.equals(consumer)
+                    || !ParkedCopy.mayBeOwedTo(message, other.name(), failsUnknown)) {
+                continue;
+            }
+            String method = other.methodFor(event).orElse(null);
+            if (method != null
+                    && hold.park(copy.store(), ParkedCopy.forAnother(message, hold.channel(), method), copy.event())
+                            .isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
@@ -120,15 +191,5 @@ final class CopyDelivery implements Delivery, Affinity {
     @Override
     public @Nullable Tables store() {
         return routes.lastStoreOf(tenant);
-    }
-
-    @Override
-    public boolean metOutage() {
-        return turns.metOutage();
-    }
-
-    @Override
-    public boolean isDelivered() {
-        return delivered;
     }
 }

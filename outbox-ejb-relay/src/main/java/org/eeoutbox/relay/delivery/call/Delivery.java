@@ -1,40 +1,126 @@
 package org.eeoutbox.relay.delivery.call;
 
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.List;
+import java.util.stream.Stream;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.route.Affinity;
+import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Rules;
+import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.jspecify.annotations.Nullable;
 
-/** One event on its way to its consumers. Its runs follow each other, apart from abandoned ones, which change nothing. */
-@FunctionalInterface
-public interface Delivery {
+/**
+ * One event on its way to its consumers, with an {@link Entry} for each. Its runs follow each other, apart from abandoned ones, which
+ * change nothing.
+ */
+public abstract class Delivery implements Affinity {
 
-    /** Stands for the consumer in a result that concerns the event as a whole, such as an unreadable message. */
-    String NO_CONSUMER = "";
+    private final Entry whole;
+    private final List<Entry> entries;
+    private final @Nullable LocalRow row;
+    private volatile boolean running;
 
     /**
-     * Gives a turn to each consumer that has yet to process the event or to have it parked.
+     * Creates the delivery.
      *
-     * @param leftOut consumers whose turn has not come; the result says nothing about them
-     * @return what follows for each consumer that has had its turn and is not done; empty if all are
+     * @param whole counts the failures that are no consumer's, such as an unreadable message
+     * @param row null for a broker's message
      */
-    Map<String, Action> run(Watch watch, Set<String> leftOut);
-
-    default Affinity affinity() {
-        return Affinity.NONE;
+    protected Delivery(Entry whole, List<Entry> entries, @Nullable LocalRow row) {
+        this.whole = whole;
+        this.entries = entries;
+        this.row = row;
     }
 
-    /** What a batch can take over; empty if the event cannot be part of one. */
-    default Optional<Outstanding> outstanding() {
-        return Optional.empty();
+    /** Gives a turn to each consumer that is due, and returns what follows for the event. */
+    public final Action run(Watch watch) {
+        long now = System.nanoTime();
+        boolean awaited = false;
+        whole.beginRun(running, now);
+        for (Entry entry : entries) {
+            entry.beginRun(running, now);
+            awaited |= entry.awaitsTurn();
+        }
+        running = true;
+        if (awaited && whole.awaitsTurn() && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
+            return Action.RELEASED;
+        }
+        running = false;
+        return isDelivered() ? Action.DELIVERED : combined(System.nanoTime());
     }
 
-    /** Makes the next run report this failure instead of calling that consumer. Must not block. */
-    default void timedOut(Call call, Throwable cause) {}
+    /** Ends the turn of each entry that awaits one with a verdict, or else that of the whole. Returns false if the event was taken away. */
+    protected abstract boolean giveTurns(Watch watch);
+
+    private Action combined(long now) {
+        Tables needed = store();
+        return Rules.combine(
+                whole.source(),
+                all().flatMap(each -> each.pending(now).stream()).toList(),
+                row == null || needed == null || needed.is(row.store()));
+    }
+
+    protected final Entry whole() {
+        return whole;
+    }
+
+    /** One for each consumer, in the order in which they are called. */
+    public final List<Entry> entries() {
+        return entries;
+    }
+
+    /** The same, after that of the event as a whole. */
+    public final Stream<Entry> all() {
+        return Stream.concat(Stream.of(whole), entries.stream());
+    }
+
+    /** The entry of one of its consumers. */
+    public final Entry entry(String consumer) {
+        for (Entry entry : entries) {
+            if (entry.consumer().equals(consumer)) {
+                return entry;
+            }
+        }
+        throw new IllegalArgumentException(consumer);
+    }
+
+    /** Null for a broker's message. */
+    public final @Nullable LocalRow row() {
+        return row;
+    }
+
+    /** The event with its tenant; null if it cannot be part of a batch. */
+    public Routes.@Nullable Owned batchable() {
+        return null;
+    }
+
+    /** Makes the next run report this failure instead of calling that consumer. Does not block. */
+    public final void timedOut(Call call, Throwable cause) {
+        entry(call.consumer()).timedOut(new Entry.Timeout(call, cause));
+    }
 
     /** Gives the event up, so that the order checks of the consumers that have failed do not wait for it. */
-    default void skip() {}
+    public void skip() {}
+
+    @Override
+    public final boolean metOutage() {
+        return !isDelivered()
+                && all().filter(Entry::isOfLatestRun)
+                        .flatMap(each -> each.action().flatMap(Action::failure).stream())
+                        .anyMatch(failure -> failure.kind() == Verdict.Kind.OUTAGE);
+    }
+
+    @Override
+    public final boolean isDelivered() {
+        for (Entry entry : entries) {
+            if (!entry.isDone()) {
+                return false;
+            }
+        }
+        return true;
+    }
 }

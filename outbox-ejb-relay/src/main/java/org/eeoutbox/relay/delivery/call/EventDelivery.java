@@ -1,26 +1,20 @@
 package org.eeoutbox.relay.delivery.call;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
-import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
@@ -28,28 +22,20 @@ import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery of a local event or a broker's message to all consumers of its channel. It parks the event for those that fail. */
-final class EventDelivery implements Delivery, Affinity {
+final class EventDelivery extends Delivery {
 
     private final ChannelDeliveries channel;
     private final Routes routes;
-    private final Turns turns;
-    private final @Nullable LocalRow row;
-    private final Set<String> remaining;
     private final Supplier<Routes.Owned> reader;
-
-    /** The actions of the current run. If a later call hangs, the run that takes over reports them instead of calling again. */
-    private final Map<String, Action> unreported = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** Null while the message cannot be read. */
     private volatile Routes.@Nullable Owned owned;
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
+        super(channel.whole(sourceOf(row), row), channel.entries(channel.recipients(), sourceOf(row), row), row);
         this.channel = channel;
         this.routes = channel.routes();
-        this.turns = channel.turns(row == null ? Source.BROKER : Source.LOCAL, row);
-        this.row = row;
-        this.remaining = new CopyOnWriteArraySet<>(channel.consumers());
         this.reader = reader;
         try {
             owned = reader.get();
@@ -58,73 +44,71 @@ final class EventDelivery implements Delivery, Affinity {
         }
     }
 
+    private static Source sourceOf(@Nullable LocalRow row) {
+        return row == null ? Source.BROKER : Source.LOCAL;
+    }
+
     @Override
-    public Map<String, Action> run(Watch watch, Set<String> leftOut) {
-        turns.beginRun();
-        if (leftOut.contains(NO_CONSUMER) || leftOut.containsAll(remaining)) {
-            return Map.of();
-        }
+    protected boolean giveTurns(Watch watch) {
         boolean storeWasUnknown = store() == null;
         Route route;
         try {
             route = route();
         } catch (RuntimeException | LinkageError e) {
-            channel.reportFailure();
-            return Map.of(NO_CONSUMER, turns.afterOwnFailure(NO_CONSUMER, e));
+            ConsumerChannel failed = channel.channel();
+            failed.reportFailure();
+            whole().withoutParking(channel.judge().classify(failed.policy(), failed.name(), e));
+            return true;
         }
         if (route.state() == TenantState.RETIRED) {
-            channel.caller().drop(route);
-            remaining.clear();
-            return Map.of();
+            channel.drop(route);
+            entries().forEach(each -> each.after(Verdict.DONE));
+            return true;
         }
         if (storeWasUnknown && store() != null) {
-            return Map.of(NO_CONSUMER, turns.after(NO_CONSUMER, Verdict.NotCalled.STORE_FOUND));
+            whole().after(Verdict.NotCalled.STORE_FOUND);
+            return true;
         }
-        for (String consumer : List.copyOf(remaining)) {
-            if (!leftOut.contains(consumer) && !unreported.containsKey(consumer)) {
-                Action action = serve(consumer, route, watch);
-                if (action.is(Action.Type.RELEASE)) {
-                    return Map.of(consumer, action);
-                } else if (action.is(Action.Type.ACK)) {
-                    remaining.remove(consumer);
-                } else {
-                    unreported.put(consumer, action);
-                }
+        for (Recipient consumer : channel.recipients()) {
+            Entry entry = entry(consumer.name());
+            if (entry.awaitsTurn() && serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
+                return false;
             }
         }
-        Map<String, Action> open = unreported.isEmpty() ? Map.of() : new LinkedHashMap<>(unreported);
-        unreported.clear();
-        return open;
+        return true;
     }
 
     private Route route() {
         Routes.Owned known = owned;
         Routes.Owned found = known == null ? reader.get() : routes.again(known);
         owned = found;
+        LocalRow row = row();
         return routes.admit(found, row == null ? null : row.store());
     }
 
-    private Action serve(String consumer, Route route, Watch watch) {
+    private Action serve(Recipient consumer, Entry entry, Route route, Watch watch) {
         try {
+            LocalRow row = row();
             if (row != null && !row.isUnchanged()) {
-                return turns.after(consumer, Verdict.ABANDONED);
+                return entry.after(Verdict.ABANDONED);
             }
-            Hold hold = channel.holds().get(consumer);
-            Action held = hold == null ? null : waitBehindParked(consumer, hold, route);
+            Hold hold = consumer.hold();
+            Action held = hold == null ? null : waitBehindParked(consumer, hold, entry, route);
             if (held != null) {
                 return held;
             }
-            Action action = turns.call(consumer, route, watch);
+            Action action = consumer.call(entry, route, Optional.empty(), watch);
             return hold != null && action.is(Action.Type.PARK)
-                    ? parkFailed(consumer, hold, route, action.failure().orElseThrow())
+                    ? parkFailed(consumer, hold, entry, route, action.failure().orElseThrow())
                     : action;
         } catch (RuntimeException e) {
-            return turns.afterOwnFailure(consumer, e);
+            return consumer.afterOwnFailure(entry, e);
         }
     }
 
     /** Null if the aggregate has no parked events that must come first. */
-    private @Nullable Action waitBehindParked(String consumer, Hold hold, Route route) {
+    private @Nullable Action waitBehindParked(Recipient consumer, Hold hold, Entry entry, Route route) {
+        LocalRow row = row();
         if (row != null && row.isClaimed() && hold.isClear(route, row.queues())) {
             return null;
         }
@@ -132,16 +116,17 @@ final class EventDelivery implements Delivery, Affinity {
             Supplier<OutboxMessage> copy = () -> channel.copy(consumer, route.event(), queue.aggregate());
             Verdict verdict = hold.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
-                Action action = turns.after(consumer, verdict);
+                Action action = entry.after(verdict);
                 return action.is(Action.Type.PARK)
-                        ? afterParking(consumer, hold.park(queue.store(), copy.get(), original()))
+                        ? afterParking(entry, hold.park(queue.store(), copy.get(), original()))
                         : action;
             }
         }
         return null;
     }
 
-    private Action parkFailed(String consumer, Hold hold, Route route, Failure failure) {
+    private Action parkFailed(Recipient consumer, Hold hold, Entry entry, Route route, Failure failure) {
+        LocalRow row = row();
         if (row != null) {
             row.queues().forget(hold, route.home());
         }
@@ -153,42 +138,36 @@ final class EventDelivery implements Delivery, Affinity {
         } catch (OutboxMessageException unstorable) {
             // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
             return failure.kind() == Verdict.Kind.WAIT
-                    ? turns.withoutParking(consumer, failure)
-                    : turns.afterOwnFailure(consumer, unstorable);
+                    ? entry.withoutParking(failure)
+                    : consumer.afterOwnFailure(entry, unstorable);
         }
-        id.ifPresent(copy -> channel.logParked(consumer, route.event(), copy));
-        return afterParking(consumer, id);
+        id.ifPresent(copy -> consumer.logParked(route.event(), copy));
+        return afterParking(entry, id);
     }
 
     /** No copy is made if an operator has removed or changed the row. */
-    private Action afterParking(String consumer, Optional<UUID> copy) {
-        return turns.after(consumer, copy.isPresent() ? Verdict.DONE : Verdict.ABANDONED);
+    private static Action afterParking(Entry entry, Optional<UUID> copy) {
+        return entry.after(copy.isPresent() ? Verdict.DONE : Verdict.ABANDONED);
     }
 
     private @Nullable OutboxEvent original() {
+        LocalRow row = row();
         return row == null ? null : row.event();
     }
 
     @Override
-    public Optional<Outstanding> outstanding() {
-        return Optional.ofNullable(owned).map(event -> new Outstanding(event, remaining, row, turns::next));
-    }
-
-    @Override
-    public void timedOut(Call call, Throwable cause) {
-        turns.timedOut(call, cause);
+    public Routes.@Nullable Owned batchable() {
+        return owned;
     }
 
     @Override
     public void skip() {
-        for (String consumer : owned == null ? Set.<String>of() : remaining) {
-            channel.drop(consumer, this::route);
+        for (Recipient each : channel.recipients()) {
+            if (owned != null && !entry(each.name()).isDone() && each.consumer().rejectsGaps()) {
+                Route route = route();
+                each.consumer().drop(route.event().metadata(), route.scope());
+            }
         }
-    }
-
-    @Override
-    public Affinity affinity() {
-        return this;
     }
 
     @Override
@@ -206,15 +185,5 @@ final class EventDelivery implements Delivery, Affinity {
     @Override
     public @Nullable Tables store() {
         return routes.lastStoreOf(tenant());
-    }
-
-    @Override
-    public boolean metOutage() {
-        return turns.metOutage();
-    }
-
-    @Override
-    public boolean isDelivered() {
-        return remaining.isEmpty();
     }
 }

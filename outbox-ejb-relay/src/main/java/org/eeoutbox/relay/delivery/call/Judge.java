@@ -8,12 +8,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
 import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.Verdict;
@@ -21,29 +23,27 @@ import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
 import org.eeoutbox.relay.engine.RedactedException;
 
-/** Makes the verdict on what a consumer of one channel has thrown. Nothing else looks into such an exception. Thread-safe. */
-final class Judge {
+/** Makes the verdict on what a consumer has thrown. Nothing else looks into such an exception. Thread-safe. */
+public final class Judge {
 
-    private final Dispatcher dispatcher;
-    private final String channel;
+    private final ConsumerSupport support;
     private final Routes routes;
     private final BooleanSupplier stopping;
     private final boolean repeats;
     private final boolean besideBatches;
 
     /** Without {@code repeats}, no verdict asks for the call to be repeated at once. */
-    Judge(Dispatcher dispatcher, String channel, Routes routes, BooleanSupplier stopping, boolean repeats) {
+    public Judge(ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats) {
         this.routes = routes;
-        this.dispatcher = dispatcher;
-        this.channel = channel;
+        this.support = consumers.support();
         this.stopping = stopping;
         this.repeats = repeats;
-        this.besideBatches = dispatcher.channels().stream()
-                .anyMatch(each -> dispatcher.settings(each).batchSize() > 1);
+        this.besideBatches =
+                consumers.channels().stream().anyMatch(each -> each.settings().batchSize() > 1);
     }
 
     /** Goes by the exception alone. That is enough for the outbox's own work around a call, which hides no cause. */
-    Failure classify(String consumer, String where, Throwable cause) {
+    Failure classify(RetryPolicy policy, String where, Throwable cause) {
         if (RedactedException.original(cause) instanceof TenantException problem
                 && problem.retryAfter().isPresent()) {
             return new Failure(
@@ -58,8 +58,7 @@ final class Judge {
                     ? unavailable(where, "The Tenants bean has lost its database.", cause)
                     : new Failure(Kind.NO_TENANT, where, cause);
         }
-        RetryPolicy.Rule rule =
-                dispatcher.retries(channel).of(consumer).ruleFor(cause).orElse(null);
+        RetryPolicy.Rule rule = policy.ruleFor(cause).orElse(null);
         if (rule == null) {
             return new Failure(Kind.FAILED, where, cause);
         }
@@ -69,13 +68,13 @@ final class Judge {
     }
 
     /** Completes the verdict on a call. A consumer may have hidden the cause of its failure, so its store is probed. May block. */
-    Verdict afterCall(String consumer, Failure failure, Route route) {
+    Verdict afterCall(TypedConsumer consumer, Failure failure, Route route) {
         Optional<Failure> excused = excuse(failure, route);
         if (excused.isPresent() || !repeats) {
             return excused.orElse(failure);
         }
         // A batch locks the rows of many events in any order. Without the inbox, the call may have committed something.
-        if (besideBatches && dispatcher.isIdempotent(channel, consumer) && isConflict(failure.cause())) {
+        if (besideBatches && consumer.isIdempotent() && isConflict(failure.cause())) {
             return new Verdict.Conflict(failure);
         }
         boolean lost = failure.kind() != Kind.OUTAGE && hasLostConnection(failure.cause());
@@ -129,7 +128,8 @@ final class Judge {
                 Kind.TENANT_UNAVAILABLE, where, reason, reason.retryAfter().orElseThrow());
     }
 
-    boolean isConflict(Throwable failure) {
+    /** Whether a call or a batch has lost a deadlock. */
+    public boolean isConflict(Throwable failure) {
         return causes(failure).anyMatch(cause -> is(DatabaseError.CONFLICT, cause));
     }
 
@@ -157,7 +157,7 @@ final class Judge {
     }
 
     private boolean is(DatabaseError error, Throwable cause) {
-        return cause instanceof SQLException sql && dispatcher.support().classify(sql) == error;
+        return cause instanceof SQLException sql && support.classify(sql) == error;
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

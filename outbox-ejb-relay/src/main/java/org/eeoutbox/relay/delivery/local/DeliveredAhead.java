@@ -1,11 +1,12 @@
 package org.eeoutbox.relay.delivery.local;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.rules.Entry;
 
 /**
  * The events that a batch has committed before the relay sent them. If their claim ends first, as it does after a second without
@@ -16,18 +17,23 @@ final class DeliveredAhead {
     /** Another node may claim the events, and then nothing else removes them. */
     private static final Duration EXPIRY = Duration.ofMinutes(1);
 
-    private record Entry(Set<String> remaining, long since) {}
+    private record Delivered(List<String> consumers, long since) {}
 
-    private final Map<UUID, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<UUID, Delivered> entries = new ConcurrentHashMap<>();
 
-    /** Remembers which consumers have yet to get an event. */
-    void put(UUID event, Set<String> remaining) {
-        entries.put(event, new Entry(Set.copyOf(remaining), System.nanoTime()));
+    /** Remembers which consumers are done with an event. */
+    void put(UUID event, Delivery delivery) {
+        List<String> done = delivery.entries().stream()
+                .filter(Entry::isDone)
+                .map(Entry::consumer)
+                .toList();
+        entries.put(event, new Delivered(done, System.nanoTime()));
     }
 
-    /** Forgets an event, and returns the consumers that have yet to get it. */
-    Optional<Set<String>> take(UUID event) {
-        return Optional.ofNullable(entries.remove(event)).map(Entry::remaining);
+    /** Forgets an event, and returns the consumers that are done with it. */
+    List<String> take(UUID event) {
+        Delivered delivered = entries.remove(event);
+        return delivered == null ? List.of() : delivered.consumers();
     }
 
     void removeExpired() {

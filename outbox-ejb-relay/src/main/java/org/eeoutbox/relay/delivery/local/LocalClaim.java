@@ -6,21 +6,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
-import org.eeoutbox.relay.delivery.call.Outstanding;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.jspecify.annotations.Nullable;
 
@@ -64,15 +63,14 @@ final class LocalClaim implements Destination.Sends {
         }
 
         /** Hands over so many events, or those before the first that cannot be read. Each is offered to one batch only. */
-        List<Outstanding> join(int events) {
-            List<Outstanding> joined = new ArrayList<>();
+        List<Delivery> join(int events) {
+            List<Delivery> joined = new ArrayList<>();
             for (Link link = this; joined.size() < events && link != null; link = link.successor) {
                 link.mayBatch = false;
-                Outstanding event = link.delivery().outstanding().orElse(null);
-                if (event == null) {
+                if (link.delivery().batchable() == null) {
                     break;
                 }
-                joined.add(event);
+                joined.add(link.delivery());
             }
             joinedSuccessors = joined.size() - 1;
             return joined;
@@ -82,24 +80,13 @@ final class LocalClaim implements Destination.Sends {
         void recordSuccessors(DeliveredAhead ahead) {
             for (Link link = successor; joinedSuccessors > 0 && link != null; link = link.successor) {
                 joinedSuccessors--;
-                ahead.put(
-                        link.row.event().id(),
-                        link.delivery().outstanding().orElseThrow().consumers());
+                ahead.put(link.row.event().id(), link.delivery());
             }
-        }
-
-        private void retainConsumers(Set<String> remaining) {
-            delivery().outstanding().ifPresent(event -> event.consumers().retainAll(remaining));
-        }
-
-        private boolean isDone() {
-            return delivery != null
-                    && delivery.outstanding().filter(Outstanding::isDone).isPresent();
         }
     }
 
     private final Map<UUID, Link> links = new HashMap<>();
-    private final Function<Link, CompletionStage<Void>> sender;
+    private final BiConsumer<Link, Consumer<SendResult>> sender;
     private final DeliveredAhead ahead;
 
     /** An event that has failed before is likely to fail again, and a replayed one to be a duplicate. Neither joins a batch. */
@@ -107,7 +94,7 @@ final class LocalClaim implements Destination.Sends {
             List<List<Claimed>> chains,
             Tables store,
             LocalDestination.Consumers consumers,
-            Function<Link, CompletionStage<Void>> sender,
+            BiConsumer<Link, Consumer<SendResult>> sender,
             DeliveredAhead ahead) {
         this.sender = sender;
         this.ahead = ahead;
@@ -140,10 +127,18 @@ final class LocalClaim implements Destination.Sends {
     }
 
     @Override
-    public CompletionStage<Void> send(OutboxEvent event) {
-        Link link = requireNonNull(links.get(event.id()));
-        ahead.take(event.id()).filter(remaining -> link.row.isUntried()).ifPresent(link::retainConsumers);
-        return link.isDone() ? CompletableFuture.completedStage(null) : sender.apply(link);
+    public void send(Claimed event, Consumer<SendResult> result) {
+        UUID id = event.event().id();
+        Link link = requireNonNull(links.get(id));
+        List<String> done = ahead.take(id);
+        if (link.row.isUntried()) {
+            done.forEach(consumer -> link.delivery().entry(consumer).after(Verdict.DONE));
+        }
+        if (link.delivery().isDelivered()) {
+            result.accept(SendResult.ACKED);
+        } else {
+            sender.accept(link, result);
+        }
     }
 
     @Override

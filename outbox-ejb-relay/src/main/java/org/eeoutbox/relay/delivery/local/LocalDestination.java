@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -21,7 +20,10 @@ import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.schedule.Job;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destination;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.ShardId;
 
 /**
@@ -83,19 +85,21 @@ public final class LocalDestination implements Destination {
         wakeRelay = shard -> {};
     }
 
-    /** Always present, since only the claim knows how many attempts a row has used. */
     @Override
-    public Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
-        return Optional.of(new LocalClaim(chains.get(), store, shared.consumers(), this::submit, ahead));
+    public Sends open(Supplier<List<List<Claimed>>> chains) {
+        return new LocalClaim(chains.get(), store, shared.consumers(), this::submit, ahead);
     }
 
     /** The engine keeps each aggregate's order, so every event has a lane of its own. */
-    private CompletionStage<Void> submit(LocalClaim.Link link) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
+    private void submit(LocalClaim.Link link, Consumer<SendResult> result) {
+        CompletableFuture<SendResult> ended = new CompletableFuture<>();
         UUID id = link.row.event().id();
-        Job job = shared.source().submit(id, new RowTask(link, ahead, result));
+        Job job = shared.source().submit(id, new RowTask(link, ahead, ended::complete));
         sends.put(id, job);
-        return result.whenComplete((acked, failure) -> sends.remove(id, job));
+        var unused = ended.thenAccept(outcome -> {
+            sends.remove(id, job);
+            result.accept(outcome);
+        });
     }
 
     @Override
@@ -109,14 +113,15 @@ public final class LocalDestination implements Destination {
         shared.source().onCapacity(wakeUp);
     }
 
-    @Override
-    public Optional<String> whyUnknown(OutboxEvent event) {
-        return shared.consumers().whyUnknown().apply(event);
-    }
-
-    @Override
-    public void unclaimed(OutboxEvent event, String reason) {
-        ConsumerLog.UNCLAIMED.limited(limiter, "", null, event.id(), shared.channel(), reason);
+    /** Why this deployment must leave an event to another one, if it must. */
+    public Optional<Destinations.Kept> whyKept(OutboxEvent event) {
+        return shared.consumers()
+                .whyUnknown()
+                .apply(event)
+                .map(reason -> new Destinations.Kept(
+                        Failed.UNKNOWN_TYPE,
+                        reason,
+                        () -> ConsumerLog.UNCLAIMED.limited(limiter, "", null, event.id(), shared.channel(), reason)));
     }
 
     @Override

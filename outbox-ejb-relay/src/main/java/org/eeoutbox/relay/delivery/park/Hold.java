@@ -2,9 +2,7 @@ package org.eeoutbox.relay.delivery.park;
 
 import static java.util.stream.Collectors.toSet;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -17,7 +15,7 @@ import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateKey;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Tables;
@@ -37,31 +35,15 @@ public final class Hold {
     /** How much of a long queue is compared with a redelivery. */
     private static final int MAX_COMPARED = 1_000;
 
-    private final Dispatcher dispatcher;
-    private final String consumer;
+    private final TypedConsumer consumer;
     private final String channel;
     private final BiConsumer<String, ShardId> wakeRelay;
-    private final boolean idempotent;
-    private final boolean receives;
 
-    /** The hold of each consumer of a channel; none unless it parks. The relay is woken by its store's name. */
-    public static Map<String, Hold> of(Dispatcher dispatcher, String incoming, BiConsumer<String, ShardId> wakeRelay) {
-        Map<String, Hold> holds = new LinkedHashMap<>();
-        if (dispatcher.settings(incoming).parks()) {
-            dispatcher
-                    .consumers(incoming)
-                    .forEach(each -> holds.put(each, new Hold(dispatcher, incoming, each, wakeRelay)));
-        }
-        return holds;
-    }
-
-    private Hold(Dispatcher dispatcher, String incoming, String consumer, BiConsumer<String, ShardId> wakeRelay) {
-        this.dispatcher = dispatcher;
+    /** The relay is woken by its store's name. */
+    public Hold(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay) {
         this.consumer = consumer;
-        this.channel = Parking.channel(incoming, consumer);
+        this.channel = Parking.channel(consumer.channel().name(), consumer.name());
         this.wakeRelay = wakeRelay;
-        this.idempotent = dispatcher.isIdempotent(incoming, consumer);
-        this.receives = !dispatcher.isLocal(incoming);
     }
 
     /** The channel of the copies. */
@@ -129,12 +111,10 @@ public final class Hold {
 
     /** In a mirrored or recreated topic, a new record without a sequence can have the offset and the time of a redelivery. */
     private boolean isNewToInbox(Route route, EventOrder event) {
-        return idempotent
+        return consumer.isIdempotent()
                 && route.admitted()
                 && event.position().isEmpty()
-                && !route.scope()
-                        .call(() ->
-                                dispatcher.support().hasProcessed(route.event().metadata(), consumer));
+                && !consumer.hasProcessed(route.event().metadata(), route.scope());
     }
 
     /**
@@ -150,7 +130,7 @@ public final class Hold {
     /** Without a tenant there is no inbox to tell. */
     private void expect(Route route, EventOrder event) {
         if (route.admitted()) {
-            route.scope().run(() -> dispatcher.support().expect(ParkedCopy.metadata(event.headers()), consumer));
+            consumer.expect(ParkedCopy.metadata(event.headers()), route.scope());
         }
     }
 
@@ -175,9 +155,8 @@ public final class Hold {
     }
 
     private boolean isOrderedByInbox(EventOrder event) {
-        return receives
-                && idempotent
-                && dispatcher.support().rejectsGaps(consumer)
+        return !consumer.channel().isLocal()
+                && consumer.rejectsGaps()
                 && event.position()
                         .filter(position -> position.previousSequence().isPresent())
                         .isPresent();
@@ -206,6 +185,6 @@ public final class Hold {
     }
 
     private UUID id(OutboxMessage copy) {
-        return CopyId.of(copy, idempotent);
+        return CopyId.of(copy, consumer.isIdempotent());
     }
 }

@@ -12,7 +12,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.Store;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.Tenancy;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TenantScope;
@@ -56,9 +56,9 @@ public final class Routes {
     private volatile boolean severalStores;
 
     /** With {@code oneStore}, as in the test kit, the default store stands for all, and each delivery probes an unavailable tenant. */
-    public Routes(Dispatcher dispatcher, Supplier<Parking> parking, boolean oneStore) {
-        this.support = dispatcher.support();
-        this.tenancy = dispatcher.tenancy().orElse(null);
+    public Routes(ConsumerRegistry consumers, Supplier<Parking> parking, boolean oneStore) {
+        this.support = consumers.support();
+        this.tenancy = consumers.tenancy().orElse(null);
         this.oneStore = oneStore;
         this.outages = new TenantOutages(oneStore ? Duration.ZERO : PROBE_PAUSE, System::nanoTime);
         this.byDefault = new Tables(

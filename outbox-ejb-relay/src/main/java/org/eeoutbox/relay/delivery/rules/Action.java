@@ -3,15 +3,23 @@ package org.eeoutbox.relay.delivery.rules;
 import java.time.Duration;
 import java.util.Optional;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.engine.SendResult;
+import org.eeoutbox.relay.engine.SendResult.Decided;
 
 /**
- * What follows from a verdict, for one consumer and one event.
+ * What follows from a verdict for one consumer of an event, or from all their actions for the event.
  *
  * @param delay the time until the next call, if there is one
  * @param attempts how many the consumer has used, including this call if it counts
  * @param failure the reason; empty if nothing has failed
  */
 public record Action(Type type, Duration delay, int attempts, Optional<Failure> failure) {
+
+    /** For an event with which all consumers are done. */
+    public static final Action DELIVERED = new Action(Type.ACK, Duration.ZERO, 0, Optional.empty());
+
+    /** For an event that was taken from this thread. */
+    public static final Action RELEASED = new Action(Type.RELEASE, Duration.ZERO, 0, Optional.empty());
 
     /** The event's source decides whether a delay is kept in memory or in a row. */
     public enum Type {
@@ -36,6 +44,25 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
         QUARANTINE,
         SKIP,
         NACK
+    }
+
+    Action with(Type other, Duration otherDelay) {
+        return new Action(other, otherDelay, attempts, failure);
+    }
+
+    /** What the relay stores for a row. A postponement is carried out in memory instead. */
+    public SendResult toResult() {
+        if (type == Type.ACK || type == Type.RELEASE) {
+            return type == Type.ACK ? SendResult.ACKED : SendResult.ABORTED;
+        }
+        Decided.Kind kind =
+                switch (type) {
+                    case SUSPEND -> Decided.Kind.OUTAGE;
+                    case WAIT -> Decided.Kind.WAIT;
+                    default -> Decided.Kind.ATTEMPT;
+                };
+        Failure reason = failure.orElseThrow();
+        return new Decided(kind, reason.where(), reason.cause(), givesUp() ? Optional.empty() : Optional.of(delay));
     }
 
     public boolean is(Type other) {

@@ -14,6 +14,9 @@ import static org.eeoutbox.relay.delivery.rules.Action.Type.SUSPEND;
 import static org.eeoutbox.relay.delivery.rules.Action.Type.WAIT;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
@@ -28,7 +31,7 @@ import org.eeoutbox.relay.engine.Backoff;
  * @param policy that of the consumer
  * @param jitter supplies numbers from 0 to 1
  */
-record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSupplier jitter) {
+public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSupplier jitter) {
 
     private static final int CONFLICT_REPEATS = 5;
 
@@ -40,6 +43,60 @@ record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSuppl
     /** Later events wait for a retry that may never end, so its delay stays short. */
     private static final Duration ENDLESS_DELAY = Duration.ofSeconds(30);
 
+    /** The wait of a row whose tenant's database is down, while its own store is up. */
+    private static final Duration OTHER_STORE = Duration.ofSeconds(2);
+
+    private static final Comparator<Action> BY_DELAY = Comparator.comparing(Action::delay);
+
+    /**
+     * What follows for an event, from the actions of the consumers that are not done with it. It carries the failure that operators see.
+     *
+     * <p>A message stays unacked until its next consumer is due, and is skipped or nacked only when all have run out of attempts. A row
+     * has one count of attempts and one due time. So it is quarantined if any consumer has run out, and otherwise waits for the longest delay.
+     *
+     * @param inOwnStore whether a row's calls depend on its own store, in which case their outage pauses the whole channel
+     */
+    public static Action combine(Source source, List<Action> actions, boolean inOwnStore) {
+        List<Action> failed = actions.stream()
+                .filter(each -> each.failure().isPresent())
+                .map(each -> each.is(SUSPEND) && !inOwnStore ? waitForOtherStore(each) : each)
+                .toList();
+        if (failed.isEmpty()) {
+            return Collections.min(actions, BY_DELAY);
+        }
+        Action reported = Collections.min(
+                failed,
+                Comparator.comparing(each -> each.failure().orElseThrow().kind()));
+        if (source == Source.BROKER) {
+            Optional<Action> next =
+                    actions.stream().filter(each -> !each.givesUp()).min(BY_DELAY);
+            return next.isEmpty() ? reported : reported.with(RETRY, next.get().delay());
+        }
+        if (failed.stream().anyMatch(each -> each.is(SUSPEND))) {
+            return reported.with(SUSPEND, reported.delay());
+        }
+        if (failed.stream().anyMatch(Action::givesUp)) {
+            return reported.with(QUARANTINE, Duration.ZERO);
+        }
+        boolean waits = failed.stream().allMatch(each -> each.is(WAIT));
+        return reported.with(
+                waits ? WAIT : RETRY, Collections.max(failed, BY_DELAY).delay());
+    }
+
+    private static Action waitForOtherStore(Action outage) {
+        Failure failure = outage.failure().orElseThrow();
+        return new Action(
+                WAIT,
+                OTHER_STORE,
+                outage.attempts(),
+                Optional.of(new Failure(Verdict.Kind.WAIT, failure.where(), failure.cause(), OTHER_STORE)));
+    }
+
+    Rules withoutParking() {
+        return onFailure == OnFailure.PARK ? new Rules(source, OnFailure.RETRY, policy, jitter) : this;
+    }
+
+    /** What follows from a verdict for this consumer. */
     Action decide(Verdict verdict, Tally tally) {
         if (verdict instanceof Failure failure) {
             return afterFailure(failure, tally);

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +28,6 @@ import org.eeoutbox.relay.delivery.TestCalls;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
@@ -62,19 +60,10 @@ class SubscriberFailuresTest {
     /** Allows two attempts, and counts each retry as a stall. */
     private ChannelSubscriber subscriber(OnFailure action, Function<Watch, Verdict> consumer) {
         scheduler.start();
-        Delivery rules =
-                TestDeliveries.of(TestDeliveries.twoAttempts(Source.BROKER, action, Duration.ofMillis(1)), consumer);
-        Delivery delivery = new Delivery() {
-            @Override
-            public Map<String, Action> run(Watch watch, Set<String> leftOut) {
-                return rules.run(watch, leftOut);
-            }
-
-            @Override
-            public void skip() {
-                steps.add("skip after " + calls);
-            }
-        };
+        Delivery delivery = TestDeliveries.of(
+                TestDeliveries.twoAttempts(Source.BROKER, action, Duration.ofMillis(1)),
+                consumer,
+                () -> steps.add("skip after " + calls));
         return new ChannelSubscriber(
                 settings(action, Duration.ZERO),
                 scheduler,

@@ -9,13 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -33,19 +31,21 @@ import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
-import org.eeoutbox.relay.engine.ConsumerNack;
 import org.eeoutbox.relay.engine.Destination;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.engine.SendResult;
+import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
-import org.eeoutbox.spi.broker.SendAbortedException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +63,7 @@ class LocalDestinationTest {
     private final Scheduler scheduler = TestDeliveries.scheduler(settings, 2, Thread::new, System::nanoTime);
     private final AtomicBoolean unchanged = new AtomicBoolean();
     private final List<LocalRow> rows = new ArrayList<>();
+    private final CompletableFuture<SendResult> result = new CompletableFuture<>();
     private final OutboxEvent event = event("orders");
 
     private static OutboxEvent event(String channel) {
@@ -87,19 +88,18 @@ class LocalDestinationTest {
                 new Tables("default", () -> parking, () -> true, () -> true));
     }
 
-    private Destination.Sends claim(LocalDestination destination, int attempts) {
-        return destination
-                .open(() -> List.of(List.of(new Copy(event, attempts))))
-                .orElseThrow();
+    /** Claims and sends the event. */
+    private Destination.Sends send(LocalDestination destination, int attempts) {
+        Copy row = new Copy(event, attempts);
+        Destination.Sends claim = destination.open(() -> List.of(List.of(row)));
+        claim.send(row, result::complete);
+        return claim;
     }
 
-    /** Null for an ack. */
-    private Throwable outcome(Function<Watch, Verdict> consumer) {
-        CompletableFuture<Void> sent =
-                claim(destination(consumer), 0).send(event).toCompletableFuture();
-        await().pollInterval(Duration.ofMillis(1)).until(sent::isDone);
-        return sent.handle((acked, failure) -> failure == null ? null : failure.getCause())
-                .join();
+    private SendResult outcome(Function<Watch, Verdict> consumer) {
+        send(destination(consumer), 0);
+        await().pollInterval(Duration.ofMillis(1)).until(result::isDone);
+        return result.join();
     }
 
     @AfterEach
@@ -113,7 +113,7 @@ class LocalDestinationTest {
         AtomicInteger runs = new AtomicInteger();
 
         assertThat(outcome(watch -> runs.incrementAndGet() == 1 ? Verdict.NotCalled.STORE_FOUND : Verdict.DONE))
-                .isNull();
+                .isEqualTo(SendResult.ACKED);
         assertThat(runs).hasValue(2);
     }
 
@@ -122,10 +122,11 @@ class LocalDestinationTest {
         scheduler.start();
         IOException cause = new IOException();
 
-        ConsumerNack nack = (ConsumerNack) outcome(watch -> TestDeliveries.failure(cause));
+        Decided nack = (Decided) outcome(watch -> TestDeliveries.failure(cause));
 
-        assertThat(nack).hasMessage("shop.Billing.on").cause().isSameAs(cause);
-        assertThat(nack.kind()).isEqualTo(ConsumerNack.Kind.ATTEMPT);
+        assertThat(nack.receiver()).isEqualTo("shop.Billing.on");
+        assertThat(nack.cause()).isSameAs(cause);
+        assertThat(nack.kind()).isEqualTo(Decided.Kind.ATTEMPT);
         assertThat(nack.retryAfter().orElseThrow()).isBetween(Duration.ofMillis(500), Duration.ofSeconds(1));
     }
 
@@ -135,8 +136,9 @@ class LocalDestinationTest {
     }
 
     private static String nack(boolean inOwnStore, Action... actions) {
-        ConsumerNack nack = LocalNacks.of(List.of(actions), inOwnStore).orElseThrow();
-        return nack.getMessage() + " " + nack.kind() + " "
+        Decided nack = (Decided)
+                Rules.combine(Source.LOCAL, List.of(actions), inOwnStore).toResult();
+        return nack.receiver() + " " + nack.kind() + " "
                 + nack.retryAfter().map(Duration::toString).orElse("quarantined");
     }
 
@@ -159,7 +161,7 @@ class LocalDestinationTest {
     void anAbandonedDeliveryCostsNoAttempt() {
         scheduler.start();
 
-        assertThat(outcome(watch -> Verdict.ABANDONED)).isInstanceOf(SendAbortedException.class);
+        assertThat(outcome(watch -> Verdict.ABANDONED)).isEqualTo(SendResult.ABORTED);
     }
 
     @Test
@@ -174,7 +176,7 @@ class LocalDestinationTest {
             return Verdict.DONE;
         });
         try {
-            claim(destination, 0).send(event);
+            send(destination, 0);
             assertThat(destination.tracksSends()).isTrue();
             assertThat(destination.progress(event)).isEqualTo("Its consumers are being called.");
 
@@ -201,60 +203,17 @@ class LocalDestinationTest {
     }
 
     @Test
-    void onlyOtherChannelsGoToTheBrokers() {
-        List<String> brokers = new ArrayList<>();
-        CompletionStage<Void> ack = CompletableFuture.completedFuture(null);
-        LocalDestination local = destination(watch -> Verdict.DONE);
-        Publisher publisher = new LocalPublisher(
-                new Publisher() {
-                    @Override
-                    public CompletionStage<Void> publish(OutboxEvent sent) {
-                        brokers.add("publish " + sent.channel());
-                        return ack;
-                    }
+    void anEventThatNoConsumerKnowsIsKept() {
+        Destinations.Kept kept =
+                destination(watch -> Verdict.DONE).whyKept(event).orElseThrow();
 
-                    @Override
-                    public CompletionStage<Void> replay(OutboxEvent sent) {
-                        brokers.add("replay " + sent.channel());
-                        return ack;
-                    }
-
-                    @Override
-                    public boolean pipelines(String channel) {
-                        return !channel.equals("jms");
-                    }
-
-                    @Override
-                    public List<CompletionStage<Void>> publishAll(List<OutboxEvent> events) {
-                        return List.of(ack);
-                    }
-
-                    @Override
-                    public void heartbeat() {
-                        brokers.add("heartbeat");
-                    }
-                },
-                Map.of("orders", local),
-                List.of());
-
-        assertThat(publisher.publish(event("kafka"))).isSameAs(ack);
-        assertThat(publisher.replay(event("kafka"))).isSameAs(ack);
-        assertThat(publisher.publishAll(List.of(event("kafka")))).containsExactly(ack);
-        publisher.heartbeat();
-
-        assertThat(brokers).containsExactly("publish kafka", "replay kafka", "heartbeat");
-        assertThat(List.of("orders", "jms", "kafka"))
-                .filteredOn(publisher::pipelines)
-                .containsExactly("kafka");
-        assertThat(publisher.destination("orders")).isSameAs(local);
-        assertThat(publisher.destination("orders").whyUnknown(event)).contains("unknown");
-        assertThat(publisher.destination("kafka")).isSameAs(Destination.BROKER);
+        assertThat(kept.kind()).isEqualTo(Failed.UNKNOWN_TYPE);
+        assertThat(kept.reason()).isEqualTo("unknown");
     }
 
     @Test
     void onceTheClaimHasEndedTheStoreIsAskedWhetherTheRowIsUnchanged() {
-        Destination.Sends claim = claim(destination(watch -> Verdict.DONE), 0);
-        claim.send(event);
+        Destination.Sends claim = send(destination(watch -> Verdict.DONE), 0);
         LocalRow row = rows.get(0);
         assertThat(row.isUnchanged()).isTrue();
 
@@ -269,8 +228,8 @@ class LocalDestinationTest {
     void theClaimTellsWhetherARowIsUntried() {
         LocalDestination destination = destination(watch -> Verdict.DONE);
 
-        claim(destination, 0).send(event);
-        claim(destination, 1).send(event);
+        send(destination, 0);
+        send(destination, 1);
 
         assertThat(rows).map(LocalRow::isUntried).containsExactly(true, false);
     }

@@ -60,7 +60,8 @@ class WatchdogTest {
                     "billing",
                     method,
                     event,
-                    new CallOutcome(Object.class.getMethods()[0]));
+                    new CallOutcome(Object.class.getMethods()[0]),
+                    tenant -> Optional.empty());
         }
 
         @Override

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.capture;
 
-import org.eeoutbox.jpa.provider.TransactionSql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 
 /** Reaches the package-private writer, so that tests without a container get real sequences. */

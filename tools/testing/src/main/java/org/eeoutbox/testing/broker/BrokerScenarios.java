@@ -81,7 +81,8 @@ abstract sealed class BrokerScenarios extends RelayFixture permits BrokerContrac
         broker.createAndStart("outage");
         appendRound("outage", 1);
         awaitDrained();
-        BoundChannel bound = container().select(ChannelExtension.class).get().bound("outage");
+        BoundChannel bound =
+                container().select(ChannelExtension.class).get().bound("outage").orElseThrow();
         assertThat(bound.probe()).isTrue();
         broker.kill();
         assertThat(bound.probe()).isEqualTo(!broker.probesBroker());

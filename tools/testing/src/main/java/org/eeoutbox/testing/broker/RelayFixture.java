@@ -113,7 +113,7 @@ public abstract class RelayFixture {
         var beans = container.getBeanManager().createInstance();
         relay = new Relay(
                 new ForgetfulStore(tables.store(), () -> discarding),
-                extension.publisher(beans),
+                extension.destinations(beans),
                 Set.of(channel),
                 extension.settings().orElseThrow().relay(),
                 new RelayRuntime(

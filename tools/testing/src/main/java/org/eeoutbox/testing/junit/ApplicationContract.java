@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.MappedEvent;
@@ -41,7 +43,7 @@ final class ApplicationContract {
     record Reader(String consumer, String channel, Choice choice, Event event) {}
 
     private final EventCodec codec;
-    private final Dispatcher dispatcher;
+    private final ConsumerRegistry registry;
     private final List<Object> samples;
     private final List<Reader> readers = new ArrayList<>();
     private final Set<Class<?>> known = new HashSet<>();
@@ -51,14 +53,14 @@ final class ApplicationContract {
     /** The channels are those of the application's relay. */
     ApplicationContract(EventCodec codec, Set<String> channels, List<Object> samples) {
         this.codec = codec;
-        this.dispatcher = codec.dispatcher();
+        this.registry = codec.registry();
         this.samples = samples;
         this.contract = new Contract(
                 published(channels),
                 consumers(),
-                dispatcher.declarations().groups(),
+                registry.declarations().groups(),
                 new Destinations(codec.config())
-                        .of(channels, dispatcher.declarations().facts().channels()));
+                        .of(channels, registry.declarations().facts().channels()));
         for (Object sample : samples) {
             if (!known.contains(classOf(sample))) {
                 throw new IllegalArgumentException("The application neither publishes nor consumes events of "
@@ -76,7 +78,7 @@ final class ApplicationContract {
     }
 
     private List<Published> published(Set<String> channels) {
-        Set<Class<?>> classes = new LinkedHashSet<>(dispatcher.declarations().fired());
+        Set<Class<?>> classes = new LinkedHashSet<>(registry.declarations().fired());
         MappedEvent.all(codec.config()).forEach(mapped -> classes.add(load(mapped.className())));
         // Subclasses, and events that a BeanManager fires, show only in the samples.
         samples.stream()
@@ -104,9 +106,11 @@ final class ApplicationContract {
         List<Consumer> consumers = new ArrayList<>();
         Set<String> untyped = new TreeSet<>();
         codec.beans().select(InboxCounts.class).forEach(inbox -> untyped.addAll(inbox.consumers()));
-        for (String channel : new TreeSet<>(dispatcher.channels())) {
-            for (String name : dispatcher.consumers(channel)) {
-                List<Reader> own = dispatcher.choices(channel, name).stream()
+        for (ConsumerChannel served : registry.channels()) {
+            String channel = served.name();
+            for (TypedConsumer typed : served.consumers()) {
+                String name = typed.name();
+                List<Reader> own = typed.choices().stream()
                         .filter(choice ->
                                 isConcrete(classOf(choice)) || !classOf(choice).isSealed() || choice.type() == null)
                         .map(choice -> new Reader(name, channel, choice, event(channel, choice)))
@@ -179,13 +183,13 @@ final class ApplicationContract {
                 upcast(reader, recorded, payload),
                 reader.event().samples().isEmpty()
                         ? Optional.empty()
-                        : Optional.ofNullable(dispatcher.decode(envelope(reader, recorded, payload), reader.choice()))
+                        : Optional.ofNullable(registry.decode(envelope(reader, recorded, payload), reader.choice()))
                                 .flatMap(read -> write(reader.channel(), read)));
     }
 
     JsonValue upcast(Reader reader, Event recorded, JsonValue payload) {
         Choice asBytes = new Choice(null, null, reader.choice().version(), byte[].class);
-        return parse((byte[]) requireNonNull(dispatcher.decode(envelope(reader, recorded, payload), asBytes)));
+        return parse((byte[]) requireNonNull(registry.decode(envelope(reader, recorded, payload), asBytes)));
     }
 
     private static Envelope envelope(Reader reader, Event recorded, JsonValue payload) {

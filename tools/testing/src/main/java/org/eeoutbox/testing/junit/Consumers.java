@@ -1,6 +1,7 @@
 package org.eeoutbox.testing.junit;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,16 +23,18 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RelayedEvent;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers to the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */
 final class Consumers {
     private record Delivered(String channel, Envelope event) {}
 
-    private final Dispatcher dispatcher;
+    private final ConsumerRegistry registry;
     private final Supplier<Parking> parking;
     private final Map<String, Delivered> delivered = new LinkedHashMap<>();
     private final Deque<ConsumerFailedException> failures = new ArrayDeque<>();
@@ -39,14 +42,14 @@ final class Consumers {
     private boolean parks;
     private long sequence;
 
-    Consumers(Dispatcher dispatcher, Supplier<Parking> parking) {
-        this.dispatcher = dispatcher;
+    Consumers(ConsumerRegistry registry, Supplier<Parking> parking) {
+        this.registry = registry;
         this.parking = parking;
-        this.delivery = new ManualDelivery(dispatcher, parking, false);
+        this.delivery = new ManualDelivery(registry, parking, false);
     }
 
     Set<String> channels() {
-        return dispatcher.channels();
+        return registry.channelNames();
     }
 
     Set<String> parkedChannels() {
@@ -59,13 +62,14 @@ final class Consumers {
                     + " 'park' for one of " + new TreeSet<>(channels()) + ".");
         }
         parks = true;
-        delivery = new ManualDelivery(dispatcher, parking, true);
+        delivery = new ManualDelivery(registry, parking, true);
     }
 
     /** Only an event that has a sequence waits behind its aggregate's parked ones. */
     void fromOtherService(String channel, OutboxMessage message) {
-        boolean numbered =
-                parks && message.ordered() && dispatcher.settings(channel).parks();
+        boolean numbered = parks
+                && message.ordered()
+                && registry.channel(channel).settings().parks();
         fromBroker(
                 channel, EventCodec.envelope(message, numbered ? OptionalLong.of(++sequence) : OptionalLong.empty()));
     }
@@ -87,22 +91,19 @@ final class Consumers {
     }
 
     /** Takes a local event or a parked copy. Returns the nack, after which the retry is up to the relay. */
-    Optional<Throwable> fromRelay(Claimed row, String source) {
+    SendResult fromRelay(Claimed row, String source) {
         OutboxEvent event = row.event();
-        AtomicReference<Throwable> forRelay = new AtomicReference<>();
-        Optional<Throwable> failure = attempt(
-                event.channel(),
-                event.message().type(),
-                () -> delivery.claimed(row, source).map(nack -> {
-                    forRelay.set(nack);
-                    return nack.getCause();
-                }));
+        AtomicReference<@Nullable SendResult> result = new AtomicReference<>();
+        Optional<Throwable> failure = attempt(event.channel(), event.message().type(), () -> {
+            result.set(delivery.claimed(row, source));
+            return result.get() instanceof SendResult.Decided nack ? Optional.of(nack.cause()) : Optional.empty();
+        });
         if (failure.isEmpty() && channels().contains(event.channel())) {
             Envelope sent = Envelope.of(event, source);
             Envelope relayed = new Envelope(new RelayedEvent(sent.metadata()), sent.payload());
             delivered.put(sent.metadata().id(), new Delivered(event.channel(), relayed));
         }
-        return Optional.ofNullable(forRelay.get()).or(() -> failure);
+        return requireNonNullElseGet(result.get(), () -> new SendResult.Refused(failure.orElseThrow()));
     }
 
     void redeliver() {

@@ -17,7 +17,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -25,7 +25,7 @@ import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadSerializer;
 
 /** Converts between a test's event objects and messages, with the application's serializer, deserializer and keys. */
-record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) {
+record EventCodec(Instance<Object> beans, ConsumerRegistry registry, Config config) {
     private static final String SOURCE = "/outbox-test";
 
     <T> List<T> decode(List<OutboxMessage> messages, Class<T> type) {
@@ -35,7 +35,7 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
             Envelope envelope = envelope(message);
             selector.select(envelope.metadata())
                     .ifPresent(choice -> scopeOf(message)
-                            .run(() -> Optional.ofNullable(dispatcher.decode(envelope, (Class<?>) choice.javaType()))
+                            .run(() -> Optional.ofNullable(registry.decode(envelope, (Class<?>) choice.javaType()))
                                     .map(type::cast)
                                     .ifPresent(events::add)));
         }
@@ -44,8 +44,7 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
 
     /** A deserializer or a key may depend on the tenant. */
     private TenantScope scopeOf(OutboxMessage message) {
-        return dispatcher
-                .tenancy()
+        return registry.tenancy()
                 .flatMap(tenancy -> TenantNames.of(message).map(tenancy::scope))
                 .orElse(TenantScope.NONE);
     }
@@ -55,7 +54,7 @@ record EventCodec(Instance<Object> beans, Dispatcher dispatcher, Config config) 
         Class<?> eventClass = event.getClass();
         // A consumer's generated class carries no event type, so the consuming method provides it.
         EventSelector.Choice choice = formats.ofGenerated(eventClass)
-                .flatMap(generated -> dispatcher.choiceOf(channel, eventClass))
+                .flatMap(generated -> registry.choiceOf(channel, eventClass))
                 .orElseGet(() -> selector(eventClass).choices().stream()
                         .filter(each -> each.javaType().equals(eventClass))
                         .findFirst()

@@ -13,6 +13,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore;
@@ -86,7 +87,7 @@ final class ManualRelay {
                 : store.pending(available).stream().map(ShardId::channel).min(Comparator.naturalOrder());
     }
 
-    private Optional<Throwable> send(Claimed row, String source, int limit) {
+    private SendResult send(Claimed row, String source, int limit) {
         OutboxEvent event = row.event();
         if (published.size() >= limit) {
             throw new IllegalStateException("Consumers have fired more than " + MAX_FOLLOW_UPS
@@ -95,17 +96,17 @@ final class ManualRelay {
         }
         String channel = event.channel();
         boolean copy = consumers.parkedChannels().contains(channel);
-        Optional<Throwable> nack = Optional.empty();
+        SendResult result = SendResult.ACKED;
         if (failed.contains(channel)) {
-            nack = Optional.of(new IOException("The test has called failChannel for '" + channel + "'."));
+            result = new SendResult.Refused(new IOException("The test has called failChannel for '" + channel + "'."));
         } else if (copy || channels.isLocal(channel)) {
-            nack = consumers.fromRelay(row, source);
+            result = consumers.fromRelay(row, source);
         } else if (consumers.channels().contains(channel)) {
             consumers.fromBroker(channel, Envelope.of(event, source));
         }
-        if (nack.isEmpty() && !copy) {
+        if (result instanceof SendResult.Acked && !copy) {
             published.add(event.message());
         }
-        return nack;
+        return result;
     }
 }

@@ -1,29 +1,19 @@
 package org.eeoutbox.testing.junit;
 
-import static java.util.Objects.requireNonNull;
-
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.relay.engine.ConsumerNack;
-import org.eeoutbox.relay.engine.Destination;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore;
@@ -41,17 +31,16 @@ final class RelayRun implements RelayListener {
     private final OutboxStore store;
     private final Set<String> channel;
     private final FailureClassifier classifier;
-    private final Function<Claimed, Optional<Throwable>> destination;
+    private final Function<Claimed, SendResult> destination;
     private final Semaphore progress = new Semaphore(0);
     private volatile @Nullable Throwable outage;
     private volatile @Nullable Throwable defect;
 
-    /** The destination returns the cause of a nack, or nothing for an ack. */
     RelayRun(
             OutboxStore store,
             String channel,
             FailureClassifier classifier,
-            Function<Claimed, Optional<Throwable>> destination) {
+            Function<Claimed, SendResult> destination) {
         this.store = store;
         this.channel = Set.of(channel);
         this.classifier = classifier;
@@ -78,7 +67,7 @@ final class RelayRun implements RelayListener {
                 configured.policies());
         Relay relay = new Relay(
                 store,
-                new ByClaim(),
+                Destinations.all(chains -> (row, result) -> result.accept(deliver(row))),
                 channel,
                 config,
                 new RelayRuntime(RelayRun::daemon, System::nanoTime, () -> 0, classifier, List.of(this)));
@@ -104,59 +93,31 @@ final class RelayRun implements RelayListener {
         return outage == null;
     }
 
-    /** Takes each event with its claim, which knows how many attempts it has used. */
-    private final class ByClaim implements Publisher, Destination {
-        @Override
-        public CompletionStage<Void> publish(OutboxEvent event) {
-            throw new IllegalStateException("The event was sent outside its claim.");
-        }
-
-        @Override
-        public Destination destination(String name) {
-            return this;
-        }
-
-        @Override
-        public Optional<Sends> open(Supplier<List<List<Claimed>>> chains) {
-            Map<UUID, Claimed> rows = new HashMap<>();
-            chains.get()
-                    .forEach(chain -> chain.forEach(row -> rows.put(row.event().id(), row)));
-            return Optional.of(new Sends() {
-                @Override
-                public CompletionStage<Void> send(OutboxEvent event) {
-                    return deliver(requireNonNull(rows.get(event.id())));
-                }
-
-                @Override
-                public void claimEnds() {}
-            });
-        }
-    }
-
-    private CompletionStage<Void> deliver(Claimed row) {
+    private SendResult deliver(Claimed row) {
         try {
-            Optional<Throwable> nack = Optional.ofNullable(outage).or(() -> destination.apply(row));
-            if (nack.isEmpty()) {
-                return CompletableFuture.completedStage(null);
+            Throwable known = outage;
+            SendResult result = known == null ? destination.apply(row) : new SendResult.Refused(known);
+            if (result instanceof SendResult.Refused nack) {
+                noteOutage(classify(row, nack.cause()), nack.cause());
+            } else if (result instanceof SendResult.Decided nack) {
+                noteOutage(nack.trouble(classify(row, nack.cause())), nack.cause());
             }
-            Trouble trouble = classify(row.event(), nack.get());
-            if (trouble != Trouble.EVENT && trouble != Trouble.PERMANENT) {
-                outage = nack.get();
-                progress.release();
-            }
-            return CompletableFuture.failedStage(nack.get());
+            return result;
         } catch (RuntimeException | Error e) {
             defect = e;
-            return CompletableFuture.failedStage(e);
+            return new SendResult.Refused(e);
         }
     }
 
-    /** As the engine does. */
-    private Trouble classify(OutboxEvent event, Throwable failure) {
-        if (!(failure instanceof ConsumerNack nack)) {
-            return classifier.classify(event, RedactedException.original(failure));
+    private Trouble classify(Claimed row, Throwable cause) {
+        return classifier.classify(row.event(), RedactedException.original(cause));
+    }
+
+    private void noteOutage(Trouble trouble, Throwable cause) {
+        if (trouble != Trouble.EVENT && trouble != Trouble.PERMANENT) {
+            outage = cause;
+            progress.release();
         }
-        return nack.trouble(classifier.classify(event, RedactedException.original(requireNonNull(nack.getCause()))));
     }
 
     @Override

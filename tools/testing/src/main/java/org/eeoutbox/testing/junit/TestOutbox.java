@@ -14,7 +14,7 @@ import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Demarcation;
 
@@ -36,15 +36,15 @@ public final class TestOutbox {
 
     TestOutbox(Container container) {
         Instance<Object> beans = container.beans();
-        Dispatcher dispatcher = beans.select(ChannelExtension.class).get().dispatcher(beans);
+        ConsumerRegistry registry = beans.select(ChannelExtension.class).get().registry(beans);
         transactions = beans.select(Demarcation.class).get();
         stored = new StoredEvents(
                 container.dataSource(), beans.select(Schema.class).get());
-        codec = new EventCodec(beans, dispatcher, ConfigProvider.getConfig());
-        consumers = new Consumers(dispatcher, beans.select(Parking.class)::get);
+        codec = new EventCodec(beans, registry, ConfigProvider.getConfig());
+        consumers = new Consumers(registry, beans.select(Parking.class)::get);
         relay = new ManualRelay(beans, consumers);
         operations = beans.select(OperationsDatabase.class).get();
-        tenant = new TenantView(dispatcher.tenancy(), Optional.empty());
+        tenant = new TenantView(registry.tenancy(), Optional.empty());
     }
 
     private TestOutbox(TestOutbox all, TenantView tenant) {

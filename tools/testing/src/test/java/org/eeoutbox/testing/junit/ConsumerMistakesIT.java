@@ -28,9 +28,9 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
-import org.eeoutbox.relay.engine.ConsumerNack;
+import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -113,20 +113,20 @@ class ConsumerMistakesIT {
         public void on(String event) {}
     }
 
-    private Dispatcher start(Class<?> bean, Map<String, String> config) throws Exception {
+    private ConsumerRegistry start(Class<?> bean, Map<String, String> config) throws Exception {
         LOGGER.setFilter(line -> !log.add(line.getLevel().getName() + new SimpleFormatter().format(line)));
         container.start(Deployment.of(getClass()).change(List.of(Shop.class, bean), List.of()), config);
-        return container.beans().select(ChannelExtension.class).get().dispatcher(container.beans());
+        return container.beans().select(ChannelExtension.class).get().registry(container.beans());
     }
 
-    private static Optional<Throwable> deliver(Dispatcher dispatcher, String channel, Envelope event) {
-        return new ManualDelivery(dispatcher, () -> null, false).received(channel, event);
+    private static Optional<Throwable> deliver(ConsumerRegistry registry, String channel, Envelope event) {
+        return new ManualDelivery(registry, () -> null, false).received(channel, event);
     }
 
     private record Row(OutboxEvent event, int attempts, Optional<RowFault> fault) implements Claimed {}
 
     /** Delivers the same content from a row. */
-    private static ConsumerNack nackOfLocal(Dispatcher dispatcher, Envelope content) {
+    private static SendResult.Decided nackOfLocal(ConsumerRegistry registry, Envelope content) {
         EventMetadata metadata = content.metadata();
         OutboxMessage message = OutboxMessage.about("order", "1")
                 .channel("orders")
@@ -137,9 +137,8 @@ class ConsumerMistakesIT {
                 .build();
         OutboxEvent event = new OutboxEvent(
                 UUID.randomUUID(), message, OptionalLong.empty(), OptionalLong.empty(), Instant.EPOCH, 0, 1);
-        return new ManualDelivery(dispatcher, () -> null, false)
-                .claimed(new Row(event, 0, Optional.empty()), "/shop")
-                .orElseThrow();
+        return (SendResult.Decided)
+                new ManualDelivery(registry, () -> null, false).claimed(new Row(event, 0, Optional.empty()), "/shop");
     }
 
     @AfterEach
@@ -170,7 +169,7 @@ class ConsumerMistakesIT {
 
     @Test
     void failuresOnEncryptedEventsLoseOnlyTheirMessages() throws Exception {
-        Dispatcher dispatcher = start(Leaking.class, Map.of());
+        ConsumerRegistry registry = start(Leaking.class, Map.of());
 
         Map.of(
                         encrypted("invalid", "2"), List.of("IllegalArgumentException", "23505", "ArithmeticException"),
@@ -178,18 +177,18 @@ class ConsumerMistakesIT {
                         encrypted("error", "2"), List.of("AssertionError", "Leaking.on("),
                         encrypted("old", "1"), List.of("Leaking.upcast("),
                         encrypted("new", "3"), List.of("Upgrade the consumer"))
-                .forEach((event, kept) -> assertThat(deliver(dispatcher, "orders", event))
+                .forEach((event, kept) -> assertThat(deliver(registry, "orders", event))
                         .get()
                         .satisfies(failure -> {
                             assertThat(Throwables.getStackTrace(failure))
                                     .contains(kept)
                                     .doesNotContain("s3cret");
-                            assertThat(nackOfLocal(dispatcher, event).trouble(Trouble.UNKNOWN))
+                            assertThat(nackOfLocal(registry, event).trouble(Trouble.UNKNOWN))
                                     .isEqualTo(kept.contains("08006") ? Trouble.CHANNEL : Trouble.EVENT);
                         }));
         assertThat(String.join("", log)).contains("OUTBOX-323").doesNotContain("s3cret");
 
-        Consumers kit = new Consumers(dispatcher, () -> null);
+        Consumers kit = new Consumers(registry, () -> null);
         kit.fromBroker("orders", encrypted("old", "1"));
         assertThatThrownBy(kit::report).hasCauseInstanceOf(OutboxPayloadException.class);
     }
@@ -226,7 +225,7 @@ class ConsumerMistakesIT {
 
     @Test
     void warnsOfUnusedKeysAndOfLocalEventsThatNobodyTakes() throws Exception {
-        Dispatcher dispatcher = start(
+        ConsumerRegistry registry = start(
                 OfAppendedMessages.class,
                 Map.of(
                         "outbox.consumer.ordres.unknown-types", "fail",
@@ -234,8 +233,8 @@ class ConsumerMistakesIT {
                         "outbox.consumer.orders.unknown-types", "skip",
                         "OUTBOX_CONSUMER_PAYMENTS_ON_FAILURE", "skip",
                         "outbox.consumer.payments.on.failure", "skip"));
-        assertThat(deliver(dispatcher, "orders", encrypted("local", "1"))).isEmpty();
-        assertThat(deliver(dispatcher, "payments", encrypted("remote", "1"))).isEmpty();
+        assertThat(deliver(registry, "orders", encrypted("local", "1"))).isEmpty();
+        assertThat(deliver(registry, "payments", encrypted("remote", "1"))).isEmpty();
 
         assertThat(log)
                 .filteredOn(line -> line.startsWith("WARNING"))

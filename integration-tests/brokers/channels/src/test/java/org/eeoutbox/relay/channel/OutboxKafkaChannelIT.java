@@ -62,8 +62,10 @@ class OutboxKafkaChannelIT extends KafkaChannelIT {
         assertThat(container()
                         .select(ChannelExtension.class)
                         .get()
-                        .publisher(container())
-                        .pipelines("idle"))
+                        .destinations(container())
+                        .byChannel()
+                        .apply("idle")
+                        .pipelines())
                 .isEqualTo(expected);
     }
 }

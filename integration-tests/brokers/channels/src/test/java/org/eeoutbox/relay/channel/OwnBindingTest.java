@@ -16,7 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.BrokerDestination;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.testing.internal.RelayContainer;
@@ -32,14 +33,15 @@ class OwnBindingTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private SeContainer container;
     private Ledger ledger;
-    private Publisher publisher;
+    private BrokerDestination publisher;
     private FailureClassifier classifier;
 
     private void start() {
         logger.setFilter(entry -> log.add(entry.getMessage()));
         container = RelayContainer.start(settings, LedgerConnector.class, Ledger.class);
         ChannelExtension extension = container.select(ChannelExtension.class).get();
-        publisher = extension.publisher(container.getBeanManager().createInstance());
+        Destinations all = extension.destinations(container.getBeanManager().createInstance());
+        publisher = event -> ((BrokerDestination) all.byChannel().apply(event.channel())).publish(event);
         classifier = extension.classifier(container.getBeanManager().createInstance());
         ledger = container.select(Ledger.class).get();
     }

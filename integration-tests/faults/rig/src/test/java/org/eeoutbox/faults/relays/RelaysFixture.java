@@ -27,6 +27,7 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -107,7 +108,7 @@ abstract class RelaysFixture {
     Relay relay(String name, DataSource source, LongSupplier clock, RelayConfig config, RelayListener... listeners) {
         Relay relay = new Relay(
                 new JdbcOutboxStore(source, new Schema(source, Schema.Mode.VALIDATE, TableNames.DEFAULT), SHARDS, true),
-                topic.as(name),
+                Destinations.all(topic.as(name)),
                 Set.of(CHANNEL),
                 config,
                 new RelayRuntime(

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.lab.Tally;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.BrokerDestination;
 
 /** A broker in the test's hands, for several relays: it keeps who has sent what, and answers after a while. Thread-safe. */
 final class Topic implements AutoCloseable {
@@ -40,7 +40,7 @@ final class Topic implements AutoCloseable {
         answerMillis = millis;
     }
 
-    Publisher as(String relay) {
+    BrokerDestination as(String relay) {
         return event -> {
             CompletableFuture<Void> answer = new CompletableFuture<>();
             boolean taken = !refusing.test(event);

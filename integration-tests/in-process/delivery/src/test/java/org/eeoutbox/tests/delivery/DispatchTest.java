@@ -26,7 +26,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.consumer.Dispatcher;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
@@ -174,8 +174,8 @@ public class DispatchTest {
     /** Each event is dispatched once and then dropped, as with on-failure=skip. */
     @Test
     void oneConsumersFailureMakesNoGapForAnother() {
-        Dispatcher dispatcher = beans.select(ChannelExtension.class).get().dispatcher(beans);
-        ManualDelivery delivery = new ManualDelivery(dispatcher, () -> null, false);
+        ConsumerRegistry registry = beans.select(ChannelExtension.class).get().registry(beans);
+        ManualDelivery delivery = new ManualDelivery(registry, () -> null, false);
         long sequence = 0;
         for (String type : List.of("paid", "noted", "paid", "paid")) {
             sequence++;

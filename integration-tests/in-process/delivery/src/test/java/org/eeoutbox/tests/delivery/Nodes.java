@@ -26,7 +26,7 @@ import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.OwnTenants;
-import org.eeoutbox.relay.engine.Publisher;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -60,7 +60,7 @@ final class Nodes implements AutoCloseable {
                 return thread;
             };
             engine = channels.consumers().engine(beans, threads).orElseThrow();
-            relay = start(beans.select(OutboxStore.class).get(), engine.publisher(channels.publisher(beans)));
+            relay = start(beans.select(OutboxStore.class).get(), engine.destinations(channels.destinations(beans)));
             engine.start();
         }
 
@@ -71,7 +71,7 @@ final class Nodes implements AutoCloseable {
                     store,
                     start(
                             store.outbox(),
-                            OwnTenants.only(engine.publisher(channels.publisher(beans), store), store, beans)));
+                            OwnTenants.only(engine.destinations(channels.destinations(beans), store), store, beans)));
         }
 
         /** Polls the listed stores once. The timer does not, since one of them may hang. */
@@ -85,7 +85,7 @@ final class Nodes implements AutoCloseable {
             engine.forget(store);
         }
 
-        private Relay start(OutboxStore store, Publisher publisher) {
+        private Relay start(OutboxStore store, Destinations destinations) {
             RelayListener listener = new RelayListener() {
                 @Override
                 public void looked(Set<ShardId> pending) {
@@ -99,7 +99,7 @@ final class Nodes implements AutoCloseable {
             };
             Relay created = new Relay(
                     store,
-                    publisher,
+                    destinations,
                     channels.channels(),
                     channels.settings().orElseThrow().relay(),
                     new RelayRuntime(

@@ -16,6 +16,8 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.engine.BrokerDestination;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.simulation.host.Application;
@@ -51,7 +53,7 @@ final class Node implements AutoCloseable {
                     source, application.beans().select(Schema.class).get(), SHARDS, true);
             return new Relay(
                     store,
-                    delivery.publisher(this::send),
+                    delivery.destinations(Destinations.all((BrokerDestination) this::send)),
                     channels.channels(),
                     channels.settings().orElseThrow().relay(),
                     new RelayRuntime(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * producer, and cancels an AMQP channel. So a destination gets one trial event at a time until it acks. Thread-safe.
  */
 @NullMarked
-final class Destinations {
+final class CircuitBreakers {
 
     /** How long other events wait for a first trial, and the pause after a failed one. */
     static final Duration TRIAL_WAIT = Duration.ofSeconds(2);
@@ -57,7 +57,7 @@ final class Destinations {
     private final LongSupplier nanoClock;
     private final Map<String, State> states = new HashMap<>();
 
-    Destinations(BoundChannel channel, DestinationTemplate template, LongSupplier nanoClock) {
+    CircuitBreakers(BoundChannel channel, DestinationTemplate template, LongSupplier nanoClock) {
         this.channel = channel;
         this.template = template;
         this.nanoClock = nanoClock;

@@ -1,0 +1,169 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.jspecify.annotations.Nullable;
+
+/** One channel's typed consumers, and how its messages are read. Thread-safe. */
+public final class ConsumerChannel {
+
+    private final ConsumerPlan plan;
+    private final ConsumerContext context;
+    private final EventKnowledge knowledge;
+    private final ForeignFormat foreign;
+    private final @Nullable ChannelDeserializer deserializer;
+    private final List<TypedConsumer> consumers;
+    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final AtomicBoolean warnedOfConnectJson = new AtomicBoolean();
+
+    ConsumerChannel(
+            ConsumerPlan plan,
+            Map<String, List<ConsumerBean>> methods,
+            ConsumerContext context,
+            EventKnowledge knowledge) {
+        this.plan = plan;
+        this.context = context;
+        this.knowledge = knowledge;
+        this.foreign = plan.source() == ConsumerPlan.Source.LOCAL
+                ? ForeignFormat.none(plan.channel())
+                : plan.settings().foreign();
+        this.deserializer = plan.incoming()
+                .flatMap(IncomingChannel::deserializer)
+                .map(setup -> new ChannelDeserializer(plan.channel(), setup.factory()))
+                .orElse(null);
+        this.consumers = methods.entrySet().stream()
+                .map(each -> new TypedConsumer(
+                        this, each.getKey(), each.getValue(), plan.retries().of(each.getKey()), context))
+                .toList();
+    }
+
+    /** As {@code @Incoming} names it. */
+    public String name() {
+        return plan.channel();
+    }
+
+    public ConsumerSettings settings() {
+        return plan.settings();
+    }
+
+    /** Whether its events come from the application's own outbox. */
+    public boolean isLocal() {
+        return plan.source() == ConsumerPlan.Source.LOCAL;
+    }
+
+    /** In the order in which they are called. */
+    public List<TypedConsumer> consumers() {
+        return consumers;
+    }
+
+    /** For a failure that is no consumer's, such as an unreadable message. */
+    public RetryPolicy policy() {
+        return plan.retries().channel();
+    }
+
+    /** Turns a connector's message into an event. */
+    public Envelope read(Object message) {
+        return identify(context.support().read(message));
+    }
+
+    /** Takes a message's id and type from the headers that the channel names, if it does. */
+    public Envelope identify(Envelope event) {
+        return foreign.identify(event);
+    }
+
+    /** How it reads the messages of other producers, of which a local channel has none. */
+    ForeignFormat foreign() {
+        return foreign;
+    }
+
+    Stream<ConsumerBean> methods() {
+        return consumers.stream().flatMap(each -> each.methods().stream());
+    }
+
+    /** Removes Kafka Connect's envelope. A class that is read from that would silently have empty fields. */
+    Envelope open(Envelope event) {
+        if (foreign.overlooksConnectJson(event) && !warnedOfConnectJson.getAndSet(true)) {
+            ConsumerLog.CONNECTOR_WARNING.log(
+                    null,
+                    name(),
+                    "a payload is still wrapped by Kafka Connect's JsonConverter. Set '"
+                            + Setting.CONSUMER_CONNECT_JSON.key(name())
+                            + "' to true to unwrap it, or to false if they read it as it is.");
+        }
+        return foreign.open(event);
+    }
+
+    /** Applies the channel's own deserializer, if it has one. May block, for a schema registry. */
+    Envelope deserialize(Envelope event, TenantScope tenant) {
+        return deserializer == null || context.decoder().isEncrypted(event.metadata())
+                ? event
+                : deserializer.apply(event, tenant);
+    }
+
+    /** A consumer does not take an event. If no other does either, that fails or is logged. */
+    void checkUnknownType(TypedConsumer consumer, EventMetadata event) {
+        if (methods().anyMatch(each -> each.selector().select(event).isPresent())) {
+            return;
+        }
+        if (settings().unknownTypes() == UnknownTypes.FAIL) {
+            throw new OutboxMessageException("No consumer of channel '" + name() + "' takes events of type '"
+                    + ConsumerLog.printable(event.type()) + "'. Add one, or set '"
+                    + settings().key("unknown-types") + "' to 'skip'.");
+        }
+        if (consumers.get(0).equals(consumer)) {
+            ConsumerLog skipped = isLocal() ? ConsumerLog.UNDELIVERED : ConsumerLog.UNKNOWN_TYPE;
+            skipped.limited(limiter, "", null, event.attribute("id").orElse("without id"), name(), event.type());
+        }
+    }
+
+    /** Why an event of a local channel has to stay for another deployment, if it has to. */
+    public Optional<String> whyUnknown(OutboxEvent event) {
+        OutboxMessage message = event.message();
+        EventMetadata metadata = EventMetadata.of(Map.of("type", message.type()), message.headers());
+        List<EventSelector.Choice> choices = methods()
+                .flatMap(each -> each.selector().select(metadata).stream())
+                .toList();
+        boolean unknown;
+        if (choices.isEmpty()) {
+            unknown = switch (settings().unknownTypes()) {
+                case KEEP -> true;
+                case SKIP -> false;
+                case AUTO, FAIL -> !knowledge.isOwn(event);
+            };
+        } else {
+            unknown = choices.stream().anyMatch(choice -> choice.version() != 0 && choice.version() < message.version())
+                    && !knowledge.isOwn(event);
+        }
+        return unknown
+                ? Optional.of("No consumer of the deployment that found it takes version " + message.version()
+                        + " of the type '" + message.type() + "'"
+                        + metadata.header(Outboxed.SUBTYPE_HEADER)
+                                .map(name -> " (" + name + ")")
+                                .orElse("") + ".")
+                : Optional.empty();
+    }
+
+    /** Shows its consumers as failing in the metrics. */
+    public void reportFailure() {
+        consumers.forEach(TypedConsumer::countFailure);
+    }
+
+    /** Releases the channel's own deserializer, once no more events are delivered. */
+    public void close() {
+        if (deserializer != null) {
+            deserializer.close();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.jspecify.annotations.Nullable;
+
+/** The typed consumers of one deployment, by channel. Immutable. */
+public final class ConsumerRegistry {
+
+    private final Map<String, ConsumerChannel> channels = new TreeMap<>();
+    private final Declarations declarations;
+    private final ConsumerContext context;
+
+    /** The function returns a channel's methods by the name of their consumer, in the order in which they are called. */
+    ConsumerRegistry(
+            List<ConsumerPlan> plans,
+            Function<String, Map<String, List<ConsumerBean>>> methods,
+            Declarations declarations,
+            ConsumerContext context,
+            Config config) {
+        this.declarations = declarations;
+        this.context = context;
+        EventKnowledge knowledge = new EventKnowledge(declarations.facts().fired(), config, context.support());
+        for (ConsumerPlan plan : plans) {
+            channels.put(plan.channel(), new ConsumerChannel(plan, methods.apply(plan.channel()), context, knowledge));
+        }
+    }
+
+    /** The channels that have consumers, as {@code @Incoming} names them. */
+    public Set<String> channelNames() {
+        return Set.copyOf(channels.keySet());
+    }
+
+    /** The same channels, sorted by name. */
+    public List<ConsumerChannel> channels() {
+        return List.copyOf(channels.values());
+    }
+
+    /** Throws if the channel has no typed consumer. */
+    public ConsumerChannel channel(String name) {
+        ConsumerChannel found = channels.get(name);
+        if (found == null) {
+            throw new OutboxConfigurationException("The channel '" + name
+                    + "' has no typed consumer. Channels with typed consumers: " + channels.keySet() + ".");
+        }
+        return found;
+    }
+
+    /** What the consumers were planned from. */
+    public Declarations declarations() {
+        return declarations;
+    }
+
+    /** The inbox's part of consuming. */
+    public ConsumerSupport support() {
+        return context.support();
+    }
+
+    /** Empty unless the application has a {@code Tenants} bean. */
+    public Optional<Tenancy> tenancy() {
+        return context.tenancy();
+    }
+
+    /** Decrypts and deserializes a payload, without upcasting. A tombstone gives null. */
+    public <T> @Nullable T decode(Envelope event, Class<T> type) {
+        return type.cast(context.decoder().decode(event, type, 0));
+    }
+
+    /** Decrypts, upcasts and deserializes a payload, as for a call. A tombstone gives null. */
+    public @Nullable Object decode(Envelope event, EventSelector.Choice choice) {
+        return context.decoder().decode(event, choice.javaType(), choice.version());
+    }
+
+    /** How the first of a channel's methods that takes exactly this class selects its events. */
+    public Optional<EventSelector.Choice> choiceOf(String channel, Class<?> type) {
+        return Stream.ofNullable(channels.get(channel))
+                .flatMap(ConsumerChannel::methods)
+                .flatMap(each -> each.selector().choices().stream())
+                .filter(choice -> choice.javaType().equals(type))
+                .findFirst();
+    }
+}

@@ -1,0 +1,210 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.SharedTransaction;
+
+/** One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable. */
+public final class TypedConsumer {
+
+    /**
+     * The calls that a consumer gets for an event.
+     *
+     * @param event unwrapped, if it was a structured CloudEvent or in Kafka Connect's envelope
+     * @param calls empty if the consumer does not take the event
+     */
+    public record Selection(Envelope event, List<Call> calls) {}
+
+    private final ConsumerChannel channel;
+    private final String name;
+    private final List<ConsumerBean> methods;
+    private final RetryPolicy policy;
+    private final ConsumerContext context;
+    private final ConsumerSupport inbox;
+    private final boolean idempotent;
+
+    TypedConsumer(
+            ConsumerChannel channel,
+            String name,
+            List<ConsumerBean> methods,
+            RetryPolicy policy,
+            ConsumerContext context) {
+        this.channel = channel;
+        this.name = name;
+        this.methods = List.copyOf(methods);
+        this.policy = policy;
+        this.context = context;
+        this.inbox = context.support();
+        this.idempotent = methods.stream().anyMatch(each -> each.traits().idempotent());
+    }
+
+    public ConsumerChannel channel() {
+        return channel;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public RetryPolicy policy() {
+        return policy;
+    }
+
+    /** Whether it uses the inbox. */
+    public boolean isIdempotent() {
+        return idempotent;
+    }
+
+    List<ConsumerBean> methods() {
+        return methods;
+    }
+
+    /** The events that its methods take. */
+    public List<EventSelector.Choice> choices() {
+        return methods.stream()
+                .flatMap(each -> each.selector().choices().stream())
+                .toList();
+    }
+
+    /** The first of its methods that takes an event. Throws if it selects by a type that the event lacks. */
+    public Optional<String> methodFor(EventMetadata event) {
+        return methods.stream()
+                .filter(each -> each.selector().select(event).isPresent())
+                .map(each -> each.traits().name())
+                .findFirst();
+    }
+
+    /** Prepares the calls of the methods that take an event. May block, for a schema registry. */
+    public Selection select(Envelope received, TenantScope tenant, Attempt attempt) {
+        Envelope event = channel.open(withKnownId(unwrap(received), tenant));
+        Envelope deserialized = null;
+        List<Call> calls = new ArrayList<>(1);
+        for (ConsumerBean method : methods) {
+            EventSelector.Choice choice = choose(method, event.metadata()).orElse(null);
+            if (choice == null) {
+                continue;
+            }
+            Envelope taken = event;
+            if (!choice.javaType().equals(byte[].class)) {
+                // Before the call, whose timeout would blame the event for a slow registry.
+                deserialized = deserialized == null ? channel.deserialize(event, tenant) : deserialized;
+                taken = deserialized;
+            }
+            calls.add(prepare(method, choice, taken, attempt));
+        }
+        if (calls.isEmpty()) {
+            channel.checkUnknownType(this, event.metadata());
+        }
+        return new Selection(event, calls);
+    }
+
+    private Call prepare(ConsumerBean method, EventSelector.Choice choice, Envelope taken, Attempt attempt) {
+        Envelope event = channel.foreign().connectJson().orElse(true)
+                ? context.decoder().dataFor(taken, choice.javaType())
+                : taken;
+        CallOutcome outcome = new CallOutcome(
+                method.consumer().method(),
+                policy::hasRuleFor,
+                channel.settings().abortPolicy());
+        return new Call(
+                channel.name(),
+                name,
+                method.traits().name(),
+                event,
+                outcome,
+                tenant -> method.call(context, choice, event, outcome, attempt, tenant));
+    }
+
+    /** A plain producer of Avro or Protobuf sends no event type, which is not needed where there is only one class. */
+    private Optional<EventSelector.Choice> choose(ConsumerBean method, EventMetadata event) {
+        List<EventSelector.Choice> choices = method.selector().choices();
+        boolean onlyClass = methods.size() == 1
+                && choices.size() == 1
+                && context.decoder().isGenerated(choices.get(0).javaType());
+        return onlyClass && event.attribute("type").isEmpty()
+                ? Optional.of(choices.get(0))
+                : method.selector().select(event);
+    }
+
+    /** A structured CloudEvent has attributes of its own, which lack a derived tenant. */
+    private Envelope unwrap(Envelope received) {
+        Envelope event = inbox.unwrap(received);
+        return context.tenancy()
+                .flatMap(any -> received.metadata().tenant())
+                .map(tenant -> WithTenant.of(event, tenant))
+                .orElse(event);
+    }
+
+    /** An event that the inbox has under its former id keeps that id, and so stays a duplicate. */
+    private Envelope withKnownId(Envelope event, TenantScope tenant) {
+        return channel.foreign()
+                .withFormerId(event)
+                .filter(former -> idempotent && hasProcessed(former.metadata(), tenant))
+                .orElse(event);
+    }
+
+    /** Whether the inbox has an event's key. */
+    public boolean hasProcessed(EventMetadata event, TenantScope tenant) {
+        return tenant.call(() -> inbox.hasProcessed(event, name));
+    }
+
+    /** Whether its inbox makes an event wait for a missing predecessor. */
+    public boolean rejectsGaps() {
+        return idempotent && inbox.rejectsGaps(name);
+    }
+
+    /** Tells the order check which event of an aggregate comes first. */
+    public void expect(EventMetadata event, TenantScope tenant) {
+        tenant.run(() -> inbox.expect(event, name));
+    }
+
+    /** Moves the order check past an event that it does not take. Only if there is one does the event need a tenant. */
+    public void skip(EventMetadata event, TenantScope tenant) {
+        if (idempotent && (context.tenancy().isEmpty() || inbox.checksOrder(event, name))) {
+            tenant.run(() -> inbox.skip(event, name));
+        }
+    }
+
+    /** Moves the order check past an event that is given up, so that its successors are not rejected. */
+    public void drop(EventMetadata event, TenantScope tenant) {
+        tenant.run(() -> inbox.drop(event, name));
+    }
+
+    /** Counts a failure that the inbox has not seen, since the call did not reach it. */
+    public void countFailure() {
+        if (idempotent) {
+            inbox.failed(name);
+        }
+    }
+
+    /** Begins its batch. That opens the persistence context, whose callbacks may use request-scoped beans. */
+    public void begin(SharedTransaction batch, TenantScope tenant) {
+        tenant.call(() -> context.requests().within(() -> {
+            batch.begin(name, channel.settings().slowAfter());
+            return true;
+        }));
+    }
+
+    /** Why its calls cannot share a transaction, as far as its declaration shows. */
+    public Optional<String> whyNoBatches() {
+        for (ConsumerBean each : methods) {
+            String method = each.traits().name();
+            if (!each.traits().idempotent()) {
+                return Optional.of(method + " is not @Idempotent");
+            }
+            if (each.consumer().isWriteLockedSingleton()) {
+                return Optional.of(
+                        method + " belongs to a @Singleton EJB, whose lock could deadlock with a batch's row locks");
+            }
+            if (each.traits().hasFallback() || each.consumer().signature().hasFaultTolerance("Retry")) {
+                return Optional.of(method + " has @Retry or @Fallback, which need a transaction for each attempt");
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,202 @@
+package org.eeoutbox.relay.delivery.call;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.OutboxOrderException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.Attempt;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.consumer.TenantScope;
+import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
+import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.engine.FailureText;
+import org.jspecify.annotations.Nullable;
+
+/** One consumer at work: makes its calls, logs their failures, and has the hold for its parked events. Thread-safe. */
+public final class Recipient {
+
+    private final TypedConsumer consumer;
+    private final @Nullable Hold hold;
+    private final Judge judge;
+    private final List<CallObserver> observers;
+    private final LogLimiter limiter;
+
+    /** The observers are a live list, and what they throw is dropped. */
+    Recipient(
+            TypedConsumer consumer,
+            @Nullable Hold hold,
+            Judge judge,
+            List<CallObserver> observers,
+            LogLimiter limiter) {
+        this.consumer = consumer;
+        this.hold = hold;
+        this.judge = judge;
+        this.observers = observers;
+        this.limiter = limiter;
+    }
+
+    public TypedConsumer consumer() {
+        return consumer;
+    }
+
+    public String name() {
+        return consumer.name();
+    }
+
+    /** Null unless its failed events are parked. */
+    public @Nullable Hold hold() {
+        return hold;
+    }
+
+    /**
+     * Calls the consumer, and again for as long as the rules ask for that at once.
+     *
+     * @param request the id of the operator's request to reprocess the event, if this is one
+     */
+    Action call(Entry entry, Route route, Optional<UUID> request, Watch watch) {
+        Entry.Timeout earlier = entry.takeTimeout().orElse(null);
+        if (earlier != null) {
+            return entry.after(judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route));
+        }
+        Action action;
+        do {
+            action = entry.after(callMethods(route, entry.next(request), watch));
+        } while (action.is(Action.Type.REPEAT));
+        return action;
+    }
+
+    /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
+    private Verdict callMethods(Route route, Attempt attempt, Watch watch) {
+        TypedConsumer.Selection selection;
+        try {
+            selection = consumer.select(route.event(), route.scope(), attempt);
+            if (selection.calls().isEmpty()) {
+                consumer.skip(selection.event().metadata(), route.scope());
+            }
+        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
+            return judge.afterCall(consumer, failedBeforeCall(route.event(), e), route);
+        }
+        Failure first = null;
+        for (Call call : selection.calls()) {
+            Watch.Admission admission = watch.begin(call);
+            if (admission == Watch.Admission.WITHDRAWN) {
+                return Verdict.ABANDONED;
+            }
+            if (admission == Watch.Admission.STILL_IN_BATCH) {
+                return Verdict.NotCalled.STILL_IN_BATCH;
+            }
+            Optional<Throwable> thrown;
+            if (admission == Watch.Admission.STILL_RUNNING) {
+                thrown = Optional.of(CallTimeoutException.stillRunning(
+                        call, consumer.channel().settings()));
+            } else {
+                thrown = observed(call, route.scope());
+                if (!watch.end()) {
+                    return Verdict.ABANDONED;
+                }
+            }
+            if (thrown.isPresent()) {
+                Failure failure = failed(call, thrown.get());
+                first = first == null ? failure : first;
+            }
+        }
+        if (first == null) {
+            return Verdict.DONE;
+        }
+        // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
+        return attempt.knownAsLast().get()
+                ? judge.afterFinalCall(first, route)
+                : judge.afterCall(consumer, first, route);
+    }
+
+    /** For a failure of the outbox's own work around the call, such as parking. The event cannot be parked then. */
+    Action afterOwnFailure(Entry entry, Throwable cause) {
+        return entry.withoutParking(judge.classify(consumer.policy(), name(), cause));
+    }
+
+    /** Makes one call between the observers, and returns what it has thrown. */
+    public Optional<Throwable> observed(Call call, TenantScope tenant) {
+        Deque<CallObserver.Ending> endings = new ArrayDeque<>(2);
+        observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
+        Optional<Throwable> thrown = call.run(tenant);
+        endings.forEach(ending -> quietly(() -> ending.ended(thrown.orElse(null))));
+        return thrown;
+    }
+
+    static void quietly(Runnable observation) {
+        try {
+            observation.run();
+        } catch (RuntimeException | LinkageError e) {
+            // Metrics and tracing must not fail a delivery.
+        }
+    }
+
+    private Failure failedBeforeCall(Envelope event, Exception cause) {
+        if (cause instanceof TenantException) {
+            logNoTenant(event, cause);
+        } else if (!(cause instanceof OutboxOrderException)) {
+            consumer.countFailure();
+        }
+        return judge.classify(consumer.policy(), name(), cause);
+    }
+
+    /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
+    private Failure failed(Call call, Throwable cause) {
+        String method = call.method();
+        Failure failure = judge.classify(consumer.policy(), method, cause);
+        if (cause instanceof TenantException) {
+            logNoTenant(call.event(), cause);
+        } else if (failure.kind() == Verdict.Kind.WAIT) {
+            ConsumerLog.WAITS.limited(
+                    limiter,
+                    method,
+                    () -> List.of(
+                            method, call.eventId(), call.channel(), failure.delay(), FailureText.withRootCause(cause)));
+        } else {
+            ConsumerLog.FAILED.limited(limiter, method, cause, method, call.eventId(), call.channel());
+        }
+        return failure;
+    }
+
+    private void logNoTenant(Envelope event, Throwable problem) {
+        consumer.countFailure();
+        String channel = consumer.channel().name();
+        boolean unavailable =
+                problem instanceof TenantException known && known.retryAfter().isPresent();
+        ConsumerLog.NO_TENANT.limited(
+                limiter,
+                channel + unavailable,
+                problem.getCause(),
+                name(),
+                Call.idOf(event),
+                channel,
+                problem.getMessage());
+    }
+
+    void logParked(Envelope event, UUID copy) {
+        String channel = consumer.channel().name();
+        ConsumerLog.PARKED.limited(
+                limiter, name(), null, Call.idOf(event), channel, name(), copy, Parking.channel(channel, name()));
+    }
+
+    /** The method that takes an event; empty also if the event has no type. */
+    Optional<String> methodFor(EventMetadata event) {
+        return event.attribute("type").flatMap(type -> consumer.methodFor(event));
+    }
+}

@@ -1,0 +1,131 @@
+package org.eeoutbox.relay.delivery.rules;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.relay.consumer.Attempt;
+import org.eeoutbox.relay.consumer.Call;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one event for one consumer: its tally, its last action, and when it is due again. The runs of a delivery follow each
+ * other, so only one thread changes it at a time. A run that was abandoned changes nothing.
+ */
+public final class Entry {
+
+    /** A call that has timed out and has not returned. */
+    public record Timeout(Call call, Throwable cause) {}
+
+    private final String consumer;
+    private final Rules rules;
+    private volatile Tally tally;
+
+    /** Null while the consumer awaits its turn. */
+    private volatile @Nullable Action action;
+
+    private volatile long dueAt;
+    private volatile boolean ofLatestRun;
+    private volatile @Nullable Timeout timeout;
+
+    /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
+    public Entry(String consumer, Rules rules, int used) {
+        this.consumer = consumer;
+        this.rules = rules;
+        this.tally = new Tally(used, 0, 0, 0);
+    }
+
+    public String consumer() {
+        return consumer;
+    }
+
+    public Source source() {
+        return rules.source();
+    }
+
+    /** What the consumer is told about its next call. */
+    public Attempt next(Optional<UUID> request) {
+        return new Attempt(tally.attempts() + 1, rules.isLastAttempt(tally), request);
+    }
+
+    /** Counts a verdict, and returns what follows from it. */
+    public Action after(Verdict verdict) {
+        return note(verdict, rules.decide(verdict, tally));
+    }
+
+    /** The same for a failure after which the event cannot be parked, such as a failure to park it. */
+    public Action withoutParking(Verdict verdict) {
+        return note(verdict, rules.withoutParking().decide(verdict, tally));
+    }
+
+    private Action note(Verdict verdict, Action decided) {
+        if (decided.is(Action.Type.RELEASE)) {
+            return decided;
+        }
+        tally = tally.after(verdict, decided);
+        // These two are carried out within the turn, which then ends with another verdict.
+        if (!decided.is(Action.Type.REPEAT) && !decided.is(Action.Type.PARK)) {
+            dueAt = System.nanoTime() + decided.delay().toNanos();
+            ofLatestRun = true;
+            action = decided;
+        }
+        return decided;
+    }
+
+    /**
+     * Gives the consumer another turn if that is due. A row has one due time, so its consumers are all due when it runs.
+     *
+     * @param takesOver whether the previous run hangs in another consumer's call, and so has not reported this one's action
+     */
+    public void beginRun(boolean takesOver, long now) {
+        Action last = action;
+        ofLatestRun &= takesOver;
+        if (last != null && !ofLatestRun && !isDone()) {
+            boolean due = source() != Source.BROKER || (!last.givesUp() && dueAt - now <= 0);
+            action = due ? null : last;
+        }
+    }
+
+    /** Ends its delay. */
+    public void makeDue() {
+        dueAt = System.nanoTime();
+    }
+
+    public boolean awaitsTurn() {
+        return action == null;
+    }
+
+    /** Whether the consumer has processed the event, or has a parked copy of it. */
+    public boolean isDone() {
+        Action last = action;
+        return last != null && last.is(Action.Type.ACK);
+    }
+
+    /** Its last action, unless it is done or awaits its turn. */
+    public Optional<Action> action() {
+        return isDone() ? Optional.empty() : Optional.ofNullable(action);
+    }
+
+    /** The same, with what is left of the delay if that passes in memory. */
+    public Optional<Action> pending(long now) {
+        return source() == Source.BROKER
+                ? action().map(last -> last.with(last.type(), Duration.ofNanos(Math.max(0, dueAt - now))))
+                : action();
+    }
+
+    /** Whether the latest run has made its action. */
+    public boolean isOfLatestRun() {
+        return ofLatestRun;
+    }
+
+    /** Makes its next turn report this instead of making a call. */
+    public void timedOut(Timeout hanging) {
+        timeout = hanging;
+    }
+
+    /** Forgets and returns what {@link #timedOut} has been told. */
+    public Optional<Timeout> takeTimeout() {
+        Optional<Timeout> taken = Optional.ofNullable(timeout);
+        timeout = null;
+        return taken;
+    }
+}

@@ -1,0 +1,50 @@
+package org.eeoutbox.relay.engine;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Where the events of one store go. Thread-safe.
+ *
+ * @param byChannel is asked once for each channel
+ * @param consumers those that have a channel of their own, for parked events and requests to reprocess
+ * @param whyKept tells why this relay must leave an event where it is, if it must; may block
+ */
+@NullMarked
+public record Destinations(
+        Function<String, Destination> byChannel,
+        List<ServedConsumer> consumers,
+        Function<OutboxEvent, Optional<Kept>> whyKept) {
+
+    /**
+     * Why an event is left to another deployment, or to the relay of another store.
+     *
+     * @param kind stored with the reason if the event has to be postponed, such as {@code unknown-type}
+     * @param report runs when nobody else has taken the event for some seconds
+     */
+    public record Kept(String kind, String reason, Runnable report) {}
+
+    /** Destinations that take every event of their channel. */
+    public static Destinations of(Map<String, ? extends Destination> byChannel) {
+        return new Destinations(
+                channel -> requireNonNull(byChannel.get(channel), channel), List.of(), event -> Optional.empty());
+    }
+
+    /** One destination for all channels. */
+    public static Destinations all(Destination destination) {
+        return new Destinations(channel -> destination, List.of(), event -> Optional.empty());
+    }
+
+    /** The same with a further reason to keep events, which comes before the others. */
+    public Destinations keeping(Function<OutboxEvent, Optional<Kept>> first) {
+        return new Destinations(
+                byChannel, consumers, event -> first.apply(event).or(() -> whyKept.apply(event)));
+    }
+}

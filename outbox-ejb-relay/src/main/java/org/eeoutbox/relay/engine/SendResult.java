@@ -1,0 +1,71 @@
+package org.eeoutbox.relay.engine;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.eeoutbox.spi.broker.SendAbortedException;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** How a send has ended. */
+@NullMarked
+public sealed interface SendResult {
+
+    SendResult ACKED = new Acked();
+    SendResult ABORTED = new Aborted();
+
+    /** The broker has stored the event, or all its consumers are done with it. */
+    record Acked() implements SendResult {}
+
+    /** The send was given up, and nothing is blamed. If the row is still there, it is claimed again. */
+    record Aborted() implements SendResult {}
+
+    /** A broker's nack. The engine has to find out whether the event or the channel is at fault. */
+    record Refused(Throwable cause) implements SendResult {}
+
+    /**
+     * Local consumers have failed. Unlike a broker, they have already decided what that means, so the engine stores their
+     * decision. Only the application's own classifier can overrule it.
+     *
+     * @param receiver what has failed; it is stored in front of the error
+     * @param retryAfter empty if the row is to be quarantined
+     */
+    record Decided(Kind kind, String receiver, Throwable cause, Optional<Duration> retryAfter) implements SendResult {
+
+        /** What the failure means for the row. */
+        public enum Kind {
+            /** It uses an attempt. */
+            ATTEMPT,
+            /** It is only postponed, since nothing is wrong with the event or the channel. */
+            WAIT,
+            /** It stays as it is, and the channel pauses. */
+            OUTAGE
+        }
+
+        /** Whose fault it is, given what the application's classifier has said. */
+        public Trouble trouble(Trouble classified) {
+            if (classified != Trouble.UNKNOWN) {
+                return classified;
+            }
+            return kind == Kind.OUTAGE ? Trouble.CHANNEL : Trouble.EVENT;
+        }
+
+        /** The same decision, with a delay that is longer by some time. */
+        public Decided delayedBy(Duration time) {
+            return new Decided(kind, receiver, cause, retryAfter.map(time::plus));
+        }
+    }
+
+    /** The result of a broker's send, whose failure is null after an ack. */
+    static SendResult of(@Nullable Throwable failure) {
+        if (failure == null) {
+            return ACKED;
+        }
+        Throwable cause =
+                failure instanceof CompletionException ? requireNonNullElse(failure.getCause(), failure) : failure;
+        return cause instanceof SendAbortedException ? ABORTED : new Refused(cause);
+    }
+}
