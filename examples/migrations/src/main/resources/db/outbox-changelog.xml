@@ -52,4 +52,11 @@
     </preConditions>
     <sqlFile path="${outbox.ddl}/v6.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
+
+  <changeSet id="outbox-7" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 7</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v7.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
 </databaseChangeLog>

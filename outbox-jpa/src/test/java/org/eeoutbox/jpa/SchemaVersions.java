@@ -32,8 +32,21 @@ public final class SchemaVersions {
         }
     }
 
-    /** Removes what v6.sql adds. */
+    /** Removes what v7.sql adds. */
+    private static void undoSeventh(DataSource source, TableNames names) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
+            for (String column : List.of("done", "event_type", "event_sequence")) {
+                sql.execute("ALTER TABLE outbox_audit DROP COLUMN " + column);
+            }
+            sql.execute("DELETE FROM outbox_schema WHERE version = 7");
+        }
+    }
+
+    /** Removes what v6.sql and the later scripts add. */
     public static void undoSixth(DataSource source, TableNames names) throws SQLException {
+        undoSeventh(source, names);
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
             Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);

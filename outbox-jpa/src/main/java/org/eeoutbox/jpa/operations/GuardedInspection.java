@@ -1,18 +1,35 @@
 package org.eeoutbox.jpa.operations;
 
+import static org.eeoutbox.jpa.operations.Access.Role.OPERATOR;
+import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.internal.tenant.Stores;
-import org.eeoutbox.jpa.operations.StoreAccess.Subject;
+import org.eeoutbox.jpa.operations.Access.Subject;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.tables.Cursor;
+import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.Paging;
+import org.eeoutbox.jpa.operations.tables.TenantRows;
+import org.eeoutbox.jpa.operations.view.AggregateQuery;
+import org.eeoutbox.jpa.operations.view.EventSearch;
+import org.eeoutbox.jpa.operations.view.IdSearch;
+import org.eeoutbox.jpa.operations.view.OverviewQuery;
+import org.eeoutbox.jpa.operations.view.Summaries;
+import org.eeoutbox.jpa.operations.view.TimelineQuery;
+import org.eeoutbox.jpa.operations.view.Views;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
@@ -21,7 +38,7 @@ import org.eeoutbox.operations.SearchResult;
 import org.eeoutbox.operations.Timeline;
 import org.jspecify.annotations.NullMarked;
 
-/** The inspection for viewers and operators. Suspends the caller's transaction, like {@link GuardedOperations}. */
+/** The read-only views, built like {@link GuardedOperations}. */
 @NullMarked
 @ApplicationScoped
 public class GuardedInspection implements OutboxInspection {
@@ -32,97 +49,97 @@ public class GuardedInspection implements OutboxInspection {
     @Inject
     private OperatorContext context;
 
-    /** Present in the result of {@link #store}, which is no bean and gets no injection. */
-    private final Optional<StoreAccess> chosen;
+    /** Present in the instances for a chosen store and for a tool, which are no beans and get no injection. */
+    private final Optional<Access> given;
 
     /** For CDI. */
     protected GuardedInspection() {
-        chosen = Optional.empty();
+        given = Optional.empty();
     }
 
-    GuardedInspection(StoreAccess access) {
-        chosen = Optional.of(access);
+    GuardedInspection(Access access) {
+        given = Optional.of(access);
     }
 
-    private StoreAccess access() {
-        return chosen.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+    private Access access() {
+        return given.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
     }
 
     @Override
     public List<String> stores() {
-        return access().names();
+        return access() instanceof StoreAccess all ? all.names() : OutboxInspection.super.stores();
     }
 
     @Override
     public OutboxInspection store(String name) {
-        return new GuardedInspection(access().choose(name));
+        return access() instanceof StoreAccess all
+                ? new GuardedInspection(all.choose(name))
+                : OutboxInspection.super.store(name);
     }
 
     @Override
     public Overview overview() {
-        return access().asViewer(Subject.NONE, in -> in.inspection().overview());
+        return access().read(
+                        VIEWER,
+                        "read the overview",
+                        session ->
+                                new OverviewQuery(session.sql(), session.sql().now()).read());
     }
 
     @Override
     public List<QuarantineCause> quarantineCauses() {
-        return access().asViewer(Subject.NONE, in -> in.inspection().quarantineCauses());
+        return access().read(VIEWER, "group the quarantined events", Summaries::quarantineCauses);
     }
 
     @Override
     public Timeline timeline(AggregateKey aggregate, int limit, Optional<String> from) {
-        return access().asViewer(
-                        Subject.of(aggregate), in -> in.inspection().timeline(in.stored(aggregate), limit, from));
+        return access().run(VIEWER, Subject.of(aggregate), operator -> {
+            TimelineQuery query =
+                    new TimelineQuery(operator.stored(aggregate), new Paging(limit, MAX_PAGE), from.map(Cursor::new));
+            return operator.run("read a timeline", query::read);
+        });
     }
 
     @Override
     public AggregateView aggregate(AggregateRef aggregate, int limit) {
-        return access().asViewer(new Subject(aggregate.tenant(), Optional.of(aggregate.id())), in -> {
-            AggregateRef owned = in.implied()
-                    .map(tenant -> AggregateRef.ofTenant(tenant, aggregate.type(), aggregate.id()))
-                    .orElse(aggregate);
-            AggregateView view = in.inspection().aggregate(owned, limit);
-            return view.aggregate()
-                    .tenant()
-                    .flatMap(this::retirement)
-                    .<AggregateView>map(note -> Views.Aggregate.withNote(view, note))
-                    .orElse(view);
+        return access().run(VIEWER, Subject.of(aggregate.tenant(), Optional.of(aggregate.id())), operator -> {
+            AggregateView view = AggregateQuery.view(operator, aggregate, limit);
+            Optional<String> note = access() instanceof StoreAccess all
+                    ? view.aggregate().tenant().flatMap(all::retirement)
+                    : Optional.empty();
+            return note.isPresent() ? Views.Aggregate.withNote(view, note.get()) : view;
         });
-    }
-
-    /** No table records that an event was dropped. */
-    private Optional<String> retirement(String tenant) {
-        try {
-            return access().stores()
-                    .tenants()
-                    .filter(tenants -> tenants.isRetired(tenant))
-                    .map(tenants -> "The tenant '" + tenant + "' is retired. Its events that reached a consumer since"
-                            + " then were dropped, although they are listed as published.");
-        } catch (RuntimeException e) {
-            return Optional.of(
-                    "Tenants.isRetired has failed with " + e.getClass().getSimpleName()
-                            + ", so it is unknown whether this tenant's events are being dropped.");
-        }
     }
 
     @Override
     public SearchResult search(String text, Optional<String> tenant) {
-        return access().asViewer(
-                        new Subject(tenant.map(TenantRows::validName), Optional.of(text.strip())),
-                        in -> in.inspection().search(text, tenant.or(in::implied)));
+        Subject subject = Subject.of(tenant.map(TenantRows::validName), Optional.of(text.strip()));
+        return access().run(VIEWER, subject, operator -> IdSearch.run(operator, text, tenant));
     }
 
     @Override
     public List<ConsumerInfo> consumers() {
-        return access().asViewer(Subject.NONE, in -> in.inspection().consumers());
+        return access().read(VIEWER, "list the consumers", Summaries::consumers);
     }
 
     @Override
     public Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from) {
-        return access().asViewer(Subject.NONE, in -> in.inspection().audit(event, limit, from));
+        return access().run(
+                        VIEWER,
+                        Subject.NONE,
+                        operator -> EventSearch.audit(operator, event, new Paging(limit, MAX_PAGE), from));
     }
 
     @Override
     public Optional<EventContent> reveal(UUID id, String reason) {
-        return access().asOperator(Subject.NONE, in -> in.inspection().reveal(id, reason));
+        return access().read(OPERATOR, "read event " + id, session -> {
+            Intent intent = Intent.because(reason);
+            Optional<EventRow> row = session.events().anywhere(id);
+            if (row.isEmpty()) {
+                return Optional.empty();
+            }
+            Audit.write(session, "reveal", intent, Decision.done(row.get(), "Payload and headers were read."));
+            return session.events().content(id);
+        });
     }
 }

@@ -1,13 +1,31 @@
 package org.eeoutbox.jpa.operations;
 
+import static org.eeoutbox.jpa.operations.Access.Role.OPERATOR;
+import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.eeoutbox.internal.tenant.Stores;
-import org.eeoutbox.jpa.operations.StoreAccess.Subject;
+import org.eeoutbox.jpa.operations.Access.Subject;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.change.AggregateActions;
+import org.eeoutbox.jpa.operations.change.Bulk;
+import org.eeoutbox.jpa.operations.change.EventActions;
+import org.eeoutbox.jpa.operations.change.Replay;
+import org.eeoutbox.jpa.operations.change.Reprocess;
+import org.eeoutbox.jpa.operations.change.StoreActions;
+import org.eeoutbox.jpa.operations.erase.Eraser;
+import org.eeoutbox.jpa.operations.erase.EventEraser;
+import org.eeoutbox.jpa.operations.tables.EventQuery;
+import org.eeoutbox.jpa.operations.tables.Paging;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.state.StackTraces;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
@@ -20,11 +38,13 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.Repair;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * The operations for callers that the container knows as operators. The caller's transaction is suspended: a connection
- * of the application's data source would else belong to it.
+ * The operations. Each method states the role that it needs, the subject that decides its store, and its work. A
+ * {@linkplain Access#change change} needs the operator's role.
  */
+@NullMarked
 @ApplicationScoped
 public class GuardedOperations implements OutboxOperations {
 
@@ -34,136 +54,173 @@ public class GuardedOperations implements OutboxOperations {
     @Inject
     private OperatorContext context;
 
-    /** Present in the result of {@link #store}, which is no bean and gets no injection. */
-    private final Optional<StoreAccess> chosen;
+    /** Present in the instances for a chosen store and for a tool, which are no beans and get no injection. */
+    private final Optional<Access> given;
 
     /** For CDI. */
     protected GuardedOperations() {
-        chosen = Optional.empty();
+        given = Optional.empty();
     }
 
-    GuardedOperations(StoreAccess access) {
-        chosen = Optional.of(access);
+    GuardedOperations(Access access) {
+        given = Optional.of(access);
     }
 
-    private StoreAccess access() {
-        return chosen.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+    private Access access() {
+        return given.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
     }
 
     @Override
     public List<String> stores() {
-        return access().names();
+        return access() instanceof StoreAccess all ? all.names() : OutboxOperations.super.stores();
     }
 
     @Override
     public OutboxOperations store(String name) {
-        return new GuardedOperations(access().choose(name));
+        return access() instanceof StoreAccess all
+                ? new GuardedOperations(all.choose(name))
+                : OutboxOperations.super.store(name);
     }
 
     @Override
     public String storeOf(String tenant) {
-        return access().storeOf(tenant);
+        return access() instanceof StoreAccess all ? all.storeOf(tenant) : OutboxOperations.super.storeOf(tenant);
     }
 
     @Override
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
-        return access().asViewer(Subject.of(criteria), in -> in.operations().find(criteria, limit, from));
+        return access().run(
+                        VIEWER,
+                        Subject.of(criteria),
+                        operator -> EventQuery.of(criteria).page(operator, new Paging(limit, MAX_PAGE), from));
     }
 
     @Override
     public Optional<EventDetails> show(UUID id) {
-        return access().asViewer(Subject.NONE, in -> in.operations().show(id));
+        return access().read(
+                        VIEWER, "show event " + id, session -> session.events().details(id));
     }
 
     @Override
     public Optional<String> stackTrace(UUID id) {
-        return access().asViewer(Subject.NONE, in -> in.operations().stackTrace(id));
+        return access().read(
+                        VIEWER,
+                        "read the stack trace of event " + id,
+                        session -> new StackTraces(session.sql()).of(id));
     }
 
     @Override
     public List<ParkedEvent> parked(String id) {
-        return access().asViewer(Subject.NONE, in -> in.operations().parked(id));
+        return access().read(
+                        VIEWER,
+                        "find parked events",
+                        session -> session.copies().find(id));
     }
 
     @Override
     public Optional<EventContent> content(UUID id) {
-        return access().asOperator(Subject.NONE, in -> in.operations().content(id));
+        return access().read(
+                        OPERATOR,
+                        "read event " + id,
+                        session -> session.events().content(id));
     }
 
     @Override
     public Outcome repair(UUID id, Repair repair, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().repair(id, repair, intent));
+        return changeEvent("repair", id, intent, session -> EventActions.repair(session, id, repair));
     }
 
     @Override
     public Outcome republish(UUID id, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().republish(id, intent));
-    }
-
-    @Override
-    public Outcome discard(UUID id, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().discard(id, intent));
-    }
-
-    @Override
-    public Outcome release(AggregateKey aggregate, Intent intent) {
-        return access().change(aggregate, in -> in.operations().release(in.stored(aggregate), intent));
-    }
-
-    @Override
-    public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
-        return access().change(aggregate, in -> in.operations().skip(in.stored(aggregate), event, intent));
+        return changeEvent("republish", id, intent, session -> EventActions.republish(session, id));
     }
 
     @Override
     public BulkOutcome republish(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(Subject.of(criteria), in -> in.operations().republish(criteria, intent, progress));
+        return access().change(
+                        Subject.of(criteria),
+                        operator -> new Bulk(operator, intent, "republish", EventActions::republish)
+                                .run(criteria, progress));
+    }
+
+    @Override
+    public Outcome discard(UUID id, Intent intent) {
+        return changeEvent("discard", id, intent, session -> EventActions.discard(session, id));
     }
 
     @Override
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(Subject.of(criteria), in -> in.operations().discard(criteria, intent, progress));
+        return access().change(
+                        Subject.of(criteria),
+                        operator ->
+                                new Bulk(operator, intent, "discard", EventActions::discard).run(criteria, progress));
+    }
+
+    @Override
+    public Outcome release(AggregateKey aggregate, Intent intent) {
+        return changeAggregate("release", aggregate, intent, key -> session -> AggregateActions.release(session, key));
+    }
+
+    @Override
+    public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
+        return changeAggregate("skip", aggregate, intent, key -> session -> AggregateActions.skip(session, key, event));
     }
 
     @Override
     public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
         return access().change(
-                        aggregate, in -> in.operations().erase(in.stored(aggregate), includeUnpublished, intent));
+                        Subject.of(aggregate),
+                        operator ->
+                                new Eraser(operator, intent).aggregate(operator.stored(aggregate), includeUnpublished));
     }
 
     @Override
     public Erasure erase(UUID id, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().erase(id, intent));
+        return access().change(Subject.NONE, operator -> new EventEraser(operator, intent).run(id));
     }
 
     @Override
     public Erasure eraseTenant(String tenant, Intent intent) {
-        return TenantEraser.sum(
-                access().inStoresOf(tenant, in -> in.operations().eraseTenant(tenant, intent)));
+        if (access() instanceof StoreAccess all) {
+            return all.inStoresOf(tenant, operators -> Eraser.tenant(tenant, operators, intent));
+        }
+        return access().run(OPERATOR, Subject.NONE, operator -> new Eraser(operator, intent).tenant(tenant));
     }
 
     @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(Subject.of(criteria), in -> in.operations().replay(criteria, intent, progress));
+        return access().change(Subject.of(criteria), operator -> new Replay(operator, intent).run(criteria, progress));
     }
 
     @Override
     public Outcome reprocess(UUID id, String consumer, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().reprocess(id, consumer, intent));
+        return access().change(Subject.NONE, operator -> Reprocess.run(operator, id, consumer, intent));
     }
 
     @Override
     public Outcome pause(String channel, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().pause(channel, intent));
+        return access().change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, true, intent));
     }
 
     @Override
     public Outcome resume(String channel, Intent intent) {
-        return access().change(Subject.NONE, in -> in.operations().resume(channel, intent));
+        return access().change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, false, intent));
     }
 
     @Override
     public Outcome restartSequences(Intent intent) {
-        return access().asOperator(Subject.NONE, in -> in.operations().restartSequences(intent));
+        return access().run(OPERATOR, Subject.NONE, operator -> StoreActions.restartSequences(operator, intent));
+    }
+
+    private Outcome changeEvent(String action, UUID id, Intent intent, Session.Work<Decision> work) {
+        return access().change(Subject.NONE, operator -> Audit.decide(operator, action, "event " + id, intent, work));
+    }
+
+    private Outcome changeAggregate(
+            String action, AggregateKey aggregate, Intent intent, Function<AggregateKey, Session.Work<Decision>> work) {
+        return access().change(Subject.of(aggregate), operator -> {
+            AggregateKey key = operator.stored(aggregate);
+            return Audit.decide(operator, action, key.toString(), intent, work.apply(key));
+        });
     }
 }

@@ -3,7 +3,11 @@ package org.eeoutbox.jpa.operations;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
@@ -14,7 +18,7 @@ import org.eeoutbox.operations.OutboxOperations;
  */
 public final class OperationsDatabase {
 
-    private final Transactions transactions;
+    private final SqlRunner runner;
     private final Schema schema;
 
     /**
@@ -24,7 +28,7 @@ public final class OperationsDatabase {
      * @param schema the check that they are there, made before the first operation
      */
     public OperationsDatabase(DataSource dataSource, Schema schema) {
-        this.transactions = new Transactions(dataSource, schema);
+        this.runner = schema.runner(dataSource);
         this.schema = schema;
     }
 
@@ -46,13 +50,13 @@ public final class OperationsDatabase {
      */
     public OutboxOperations as(String actor, boolean withTenants) {
         schema.dialect();
-        return new JdbcOperations(transactions, new Audit(requireNonNull(actor, "actor")), new TenantUse(withTenants));
+        return new GuardedOperations(new Access.Direct(operator(actor, withTenants, Optional.empty())));
     }
 
     /** Like {@link #as(String)}, for the read-only views. */
     public OutboxInspection inspectAs(String actor) {
         schema.dialect();
-        return new JdbcInspection(transactions, new Audit(requireNonNull(actor, "actor")));
+        return new GuardedInspection(new Access.Direct(operator(actor, false, Optional.empty())));
     }
 
     /**
@@ -61,11 +65,19 @@ public final class OperationsDatabase {
      * @return their names, sorted
      */
     public List<String> channels() {
-        return transactions.run("list the channels", Session::channels);
+        return read("list the channels", Session::channels);
     }
 
     /** Whether a sample of the stored events shows that the application has tenants. */
     public boolean hasTenants() {
-        return transactions.run("look for tenants", session -> new TenantUse(false).isInUse(session.sql()));
+        return read("look for tenants", Session::hasTenants);
+    }
+
+    Operator operator(String actor, boolean withTenants, Optional<String> impliedTenant) {
+        return new Operator(requireNonNull(actor, "actor"), runner, schema, withTenants, impliedTenant);
+    }
+
+    private <T> T read(String what, Session.Work<T> work) {
+        return operator("", false, Optional.empty()).run(what, work);
     }
 }

@@ -12,10 +12,9 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.TenantRows;
 import org.eeoutbox.operations.AggregateKey;
-import org.eeoutbox.operations.EventCriteria;
-import org.eeoutbox.operations.OutboxInspection;
-import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,89 +23,67 @@ import org.jspecify.annotations.NullMarked;
  * operation names, or else the current tenant's, or else the default store.
  */
 @NullMarked
-record StoreAccess(Stores stores, OperatorContext context, Optional<String> chosen) {
+record StoreAccess(Stores stores, OperatorContext context, Optional<String> chosen) implements Access {
 
     private static final int NAMED_STORES = 20;
 
-    /** What an operation's arguments say about its tenant. */
-    record Subject(Optional<String> tenant, Optional<String> aggregateId) {
+    /** Where and as whom a call runs, and the tenant that was current when it began. */
+    private record Target(String store, Operator operator, Optional<String> current) {}
 
-        static final Subject NONE = new Subject(Optional.empty(), Optional.empty());
-
-        static Subject of(EventCriteria criteria) {
-            return new Subject(criteria.tenant(), criteria.aggregateId());
-        }
-
-        static Subject of(AggregateKey key) {
-            return new Subject(Optional.empty(), Optional.of(key.id()));
-        }
+    @Override
+    public <T> T run(Role role, Subject subject, Function<Operator, T> work) {
+        return inStore(role, subject, target -> work.apply(target.operator()));
     }
 
-    /** Where and as whom an operation runs. {@code implied} is the current tenant, if the operation names no other. */
-    record Target(Store store, String actor, boolean withTenants, Optional<String> implied) {
-
-        OutboxOperations operations() {
-            return OperatedStore.database(store).as(actor, withTenants);
-        }
-
-        OutboxInspection inspection() {
-            return OperatedStore.database(store).inspectAs(actor);
-        }
-
-        AggregateKey stored(AggregateKey key) {
-            return implied.map(tenant -> AggregateKey.ofTenant(tenant, key.channel(), key.type(), key.id()))
-                    .orElse(key);
-        }
-    }
-
-    <T> T asViewer(Subject subject, Function<Target, T> operation) {
-        return run(context.viewer(), subject, operation);
-    }
-
-    <T> T asOperator(Subject subject, Function<Target, T> operation) {
-        return run(context.operator(), subject, operation);
-    }
-
-    /** For an operation after which events may be due, even if it fails halfway. */
-    <T> T change(Subject subject, Function<Target, T> operation) {
-        return asOperator(subject, target -> {
+    /** Has the relay poll the store afterwards, even if the work fails halfway. */
+    @Override
+    public <T> T change(Subject subject, Function<Operator, T> work) {
+        return inStore(Role.OPERATOR, subject, target -> {
             try {
-                return operation.apply(target);
+                Operator operator = target.operator();
+                if (subject.key().isPresent()
+                        && target.current().isPresent()
+                        && operator.impliedTenant().isEmpty()) {
+                    requireUnambiguous(subject.key().get(), target.current().get(), operator.name());
+                }
+                return work.apply(operator);
             } finally {
-                if (!target.store().name().equals(Tenants.DEFAULT_STORE)) {
-                    context.poll(target.store().name());
+                if (!target.store().equals(Tenants.DEFAULT_STORE)) {
+                    context.poll(target.store());
                 }
             }
         });
     }
 
-    /** The same for one aggregate. */
-    <T> T change(AggregateKey key, Function<Target, T> operation) {
-        Optional<String> current = currentTenant();
-        return change(Subject.of(key), target -> {
-            if (current.isPresent() && target.implied().isEmpty()) {
-                requireUnambiguous(key, current.get(), target.actor());
-            }
-            return operation.apply(target);
-        });
-    }
-
     /**
-     * Runs an operation in the chosen store, or else in a tenant's own and in the default one, which has what was parked
-     * while the tenant was unknown. Returns the results by store.
+     * Runs an operator's work on the chosen store, or else on a tenant's own and on the default one, which has what was parked
+     * while the tenant was unknown. The work gets the stores by name.
      */
-    <T> Map<String, T> inStoresOf(String tenant, Function<Target, T> operation) {
+    <T> T inStoresOf(String tenant, Function<Map<String, Operator>, T> work) {
         String actor = context.operator();
         String valid = TenantRows.validName(tenant);
         return context.withoutTransaction(() -> {
-            Map<String, T> results = new LinkedHashMap<>();
+            Map<String, Operator> operators = new LinkedHashMap<>();
             for (Store store :
                     chosen.isPresent() ? List.of(named(chosen.get())) : List.of(of(valid), stores.defaultStore())) {
-                results.computeIfAbsent(
-                        store.name(), name -> operation.apply(new Target(store, actor, true, Optional.empty())));
+                operators.put(store.name(), operator(store, actor, Optional.empty()));
             }
-            return results;
+            return work.apply(operators);
         });
+    }
+
+    /** A note for the view of a retired tenant's aggregate, since no table records that an event was dropped. */
+    Optional<String> retirement(String tenant) {
+        try {
+            return stores.tenants()
+                    .filter(tenants -> tenants.isRetired(tenant))
+                    .map(tenants -> "The tenant '" + tenant + "' is retired. Its events that reached a consumer since"
+                            + " then were dropped, although they are listed as published.");
+        } catch (RuntimeException e) {
+            return Optional.of(
+                    "Tenants.isRetired has failed with " + e.getClass().getSimpleName()
+                            + ", so it is unknown whether this tenant's events are being dropped.");
+        }
     }
 
     /** An id that names a tenant may also be a plain id of the current one, which its users can choose. */
@@ -148,27 +125,30 @@ record StoreAccess(Stores stores, OperatorContext context, Optional<String> chos
         return new StoreAccess(stores, context, Optional.of(name));
     }
 
-    private <T> T run(String actor, Subject subject, Function<Target, T> operation) {
-        Optional<String> current = currentTenant();
-        return context.withoutTransaction(() -> operation.apply(target(actor, subject, current)));
-    }
-
-    /** Ask before the transaction is suspended, since the application may keep its tenant there. */
-    private Optional<String> currentTenant() {
-        return chosen.isPresent() ? Optional.empty() : stores.tenants().flatMap(Tenants::current);
+    private <T> T inStore(Role role, Subject subject, Function<Target, T> work) {
+        String actor = role == Role.VIEWER ? context.viewer() : context.operator();
+        // The application may keep its tenant in the transaction, so ask before that is suspended.
+        Optional<String> current =
+                chosen.isPresent() ? Optional.empty() : stores.tenants().flatMap(Tenants::current);
+        return context.withoutTransaction(() -> work.apply(target(actor, subject, current)));
     }
 
     private Target target(String actor, Subject subject, Optional<String> current) {
-        boolean withTenants = stores.tenants().isPresent();
-        if (chosen.isPresent() || !withTenants) {
-            return new Target(named(chosen.orElse(Tenants.DEFAULT_STORE)), actor, withTenants, Optional.empty());
+        if (chosen.isPresent() || stores.tenants().isEmpty()) {
+            Store store = named(chosen.orElse(Tenants.DEFAULT_STORE));
+            return new Target(store.name(), operator(store, actor, Optional.empty()), current);
         }
         Optional<String> named = subject.tenant()
                 .or(() -> subject.aggregateId()
                         .flatMap(id -> QualifiedId.parse(id).tenant())
                         .filter(this::isTenant));
         Store store = named.or(() -> current).map(this::of).orElseGet(stores::defaultStore);
-        return new Target(store, actor, true, named.isPresent() ? Optional.empty() : current);
+        return new Target(
+                store.name(), operator(store, actor, named.isPresent() ? Optional.empty() : current), current);
+    }
+
+    private Operator operator(Store store, String actor, Optional<String> impliedTenant) {
+        return OperatedStore.database(store).operator(actor, stores.tenants().isPresent(), impliedTenant);
     }
 
     /** Tells a stored id from a plain one that contains a slash. */

@@ -38,6 +38,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             List.of(),
             List.of(),
             // outbox_consumer is not looked for: MySQL hides it from a user whose roles have not been renewed.
+            List.of(),
             List.of());
 
     private static final int VERSION = VERSIONS.size();

@@ -23,6 +23,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.JdbcParking;
+import org.eeoutbox.jpa.operations.view.Views;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
@@ -97,7 +98,7 @@ abstract class AggregateViewContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 4, 5, 6})
+    @ValueSource(ints = {2, 4, 5, 6, 7})
     void anIncidentIsShownOnTablesOfEachVersion(int version) throws SQLException {
         open(version);
         UUID first = fire("42");
@@ -217,6 +218,44 @@ abstract class AggregateViewContract {
         assertThat(inspection.aggregate(ORDER, 1).actions())
                 .extracting(AuditEntry::action)
                 .containsExactly("skip");
+    }
+
+    @Test
+    void theAuditsColumnsDecideWhateverItsSentencesSay() throws SQLException {
+        UUID discarded = discardOneAndFailToDiscardAnother();
+
+        update("UPDATE outbox_audit SET detail = 'Reworded.'");
+
+        assertOnlyOneIsDiscarded(discarded);
+    }
+
+    @Test
+    void theSentencesThatRelease5ParsesAreStillWritten() throws SQLException {
+        UUID discarded = discardOneAndFailToDiscardAnother();
+
+        update("UPDATE outbox_audit SET done = NULL, event_type = NULL, event_sequence = NULL");
+
+        assertOnlyOneIsDiscarded(discarded);
+        assertThat(inspection.audit(Optional.empty(), 50, Optional.empty()).items())
+                .extracting(entry -> entry.detail().orElseThrow())
+                .contains("Event " + discarded + " of type placed with sequence 1 is deleted and will not be sent.")
+                .anyMatch(detail -> detail.startsWith("Nothing was done. "));
+    }
+
+    private UUID discardOneAndFailToDiscardAnother() {
+        UUID id = fire("42");
+        operations.discard(id, WHY);
+        operations.discard(id, Intent.because("too late"));
+        operations.skip(new AggregateKey("orders", "payment", "42"), UUID.randomUUID(), WHY);
+        return id;
+    }
+
+    private void assertOnlyOneIsDiscarded(UUID id) {
+        assertThat(summaries()).containsExactly("DISCARDED");
+        assertThat(events().get(0).type()).contains("placed");
+        assertThat(events().get(0).sequence()).hasValue(1);
+        assertThat(search("42").aggregates()).containsExactly(ORDER);
+        assertThat(operations.republish(id, WHY).explanation()).endsWith("(OPS-17).");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.function.Executable;
 abstract class TenantErasureContract extends TenantContract {
 
     private static final String PAST = "2020-01-01T00:00:00Z";
+
+    private static final int KEYS_PER_SCAN = 5_000;
+    private static final int ROWS_PER_TRANSACTION = 1_000;
 
     /** What {@link #fill} stores. */
     private static final Map<String, Long> FILLED = Map.of(
@@ -125,7 +129,7 @@ abstract class TenantErasureContract extends TenantContract {
                 + " aggregatetype, aggregateid, type, 1, content_type, occurred_at, " + tables.time(PAST)
                 + " FROM outbox_waiting");
         tables.execute("INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence) VALUES "
-                + IntStream.rangeClosed(0, TenantEraser.PAGE)
+                + IntStream.rangeClosed(0, KEYS_PER_SCAN)
                         .mapToObj(id -> "('orders', 'order', 'acme/" + id + "', 1)")
                         .collect(Collectors.joining(",")));
         Executable failure = () -> {
@@ -139,7 +143,7 @@ abstract class TenantErasureContract extends TenantContract {
         Erasure rest = eraser.eraseTenant("acme", WHY);
 
         assertThat(rest.done()).isTrue();
-        assertThat(rest.rows()).isEqualTo(Map.of("outbox_published", 2_499L - AggregateRows.STEP));
+        assertThat(rest.rows()).isEqualTo(Map.of("outbox_published", 2_499L - ROWS_PER_TRANSACTION));
         assertThat(rows()).noneMatch(row -> row.contains("acme/"));
     }
 
@@ -183,10 +187,40 @@ abstract class TenantErasureContract extends TenantContract {
     }
 
     @Test
+    void aCopyIsFoundAlthoughItsChannelsNameHasLostTheSeparator() throws SQLException {
+        String channel = Parking.channel("c".repeat(91), "billing-service");
+        assertThat(channel).doesNotContain("@");
+        tables.published(Event.of("acme/1", 1), PAST);
+        UUID own = copy(channel, "acme", "42");
+        UUID other = copy(channel, "globex", "initech/42");
+
+        Erasure first = eraser.eraseTenant("acme", WHY);
+
+        assertThat(first.done()).as(first.explanation()).isFalse();
+        assertThat(first.explanation()).contains(own.toString());
+        assertThat(eraser.eraseTenant("initech", WHY).explanation()).contains("Nothing was erased", other.toString());
+        assertThat(deliver(channel)).map(OutboxEvent::id).containsExactlyInAnyOrder(own, other);
+        assertThat(eraser.eraseTenant("acme", WHY).done()).isTrue();
+        assertThat(tables.rows("SELECT id FROM outbox_published")).containsExactly(other.toString());
+    }
+
+    @Test
+    void anEventIsNoCopyBecauseItsChannelEndsLikeAShortenedName() throws SQLException {
+        tables.published(Event.of("acme/1", 1), PAST);
+        UUID ordinary = copy("orders~12345678", "acme", "42");
+
+        assertThat(eraser.eraseTenant("acme", WHY).done()).isTrue();
+
+        assertThat(tables.rows("SELECT id FROM outbox_event")).containsExactly(ordinary.toString());
+    }
+
+    @Test
     void aWrongNameErasesNothing() throws SQLException {
         fill("acme");
 
-        assertThat(eraser.eraseTenant("ACME", WHY)).isEqualTo(new Erasure(false, TenantEraser.NOTHING_FOUND, Map.of()));
+        assertThat(eraser.eraseTenant("ACME", WHY))
+                .isEqualTo(new Erasure(
+                        false, "No table has rows of this tenant. Check its name and its store.", Map.of()));
         assertThatThrownBy(() -> eraser.eraseTenant("", WHY)).isInstanceOf(OutboxOperationException.class);
         assertThat(eraser.eraseTenant("acme", WHY.asDryRun()).rows()).isEqualTo(FILLED);
     }
@@ -225,10 +259,14 @@ abstract class TenantErasureContract extends TenantContract {
     }
 
     private UUID copy(String tenant, String storedId) {
+        return copy(BILLING, tenant, storedId);
+    }
+
+    private UUID copy(String channel, String tenant, String storedId) {
         UUID id = UUID.randomUUID();
         Optional<?> parked = parking.park(
                 id,
-                message(BILLING, storedId, id.toString())
+                message(channel, storedId, id.toString())
                         .header("ce.outboxtenant", tenant)
                         .build(),
                 true,

@@ -1,0 +1,80 @@
+package org.eeoutbox.jpa.operations.audit;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eeoutbox.jpa.operations.audit.AuditRecord.Discarded;
+import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.EventInfo;
+
+/**
+ * The English in stored rows that is also a data format. Release 5 and earlier have no columns for these facts, so their
+ * rows are parsed here, and their nodes parse the rows that this release writes. Do not reword these sentences.
+ */
+public final class ReleasedSentences {
+
+    private static final String REJECTED = "Nothing was done. ";
+    private static final String QUOTE = " discarded it at ";
+
+    /** The SQL condition that an audit entry's detail does not record a rejection. */
+    static final String IS_DONE = "detail NOT LIKE '" + REJECTED + "%'";
+
+    private static final Pattern DISCARD = Pattern.compile(
+            "(?s)Event \\S+ of type (.+?)(?: with sequence (\\d{1,18}))? is deleted and will not be sent.*");
+
+    private static final Pattern METHOD =
+            Pattern.compile("(?:[\\w$]+\\.)*(?:\\w+\\$)*(\\p{Lu}\\w*)\\.\\p{Ll}[\\w$]*(?=: )");
+
+    /** A consumer's method as an error names it, and the simple name of its class. */
+    public record FailedMethod(String name, String className) {}
+
+    private ReleasedSentences() {}
+
+    static String detail(boolean done, String explanation) {
+        return done ? explanation : REJECTED + explanation;
+    }
+
+    static boolean isDone(AuditEntry entry) {
+        return !entry.detail().orElse("").startsWith(REJECTED);
+    }
+
+    /** The beginning of a discard's explanation. */
+    public static String discard(EventInfo event) {
+        OptionalLong sequence = Audit.ownSequence(event);
+        return "Event " + event.id() + " of type " + event.type()
+                + (sequence.isPresent() ? " with sequence " + sequence.getAsLong() : "")
+                + " is deleted and will not be sent";
+    }
+
+    static Optional<Discarded> discarded(AuditEntry entry) {
+        Matcher match = DISCARD.matcher(entry.detail().orElse(""));
+        if (!entry.action().equals("discard") || !match.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Discarded(
+                match.group(1), Optional.ofNullable(match.group(2)).map(Long::valueOf)));
+    }
+
+    /** The end of a rejection that quotes an earlier discard's reason. */
+    static String quote(AuditEntry discard) {
+        return ": " + discard.actor() + QUOTE + discard.at() + " (" + discard.reason() + ")";
+    }
+
+    /** Where a detail begins to quote a reason, which an erasure must redact; its length if it quotes none. */
+    public static int startOfQuote(String detail) {
+        int at = detail.indexOf(QUOTE);
+        return at < 0 ? detail.length() : Math.max(at, detail.indexOf('(', at));
+    }
+
+    /** The method with which the error of a local consumer begins. */
+    public static Optional<FailedMethod> failedMethod(String error) {
+        Matcher method = METHOD.matcher(error);
+        return method.lookingAt() ? Optional.of(new FailedMethod(method.group(), method.group(1))) : Optional.empty();
+    }
+
+    /** Whether an error begins with a consumer's name, as it does if no method was called. */
+    public static boolean names(String error, String consumer) {
+        return error.startsWith(consumer + ": ");
+    }
+}

@@ -1,0 +1,5 @@
+/** Writes and reads the audit log. */
+@NullMarked
+package org.eeoutbox.jpa.operations.audit;
+
+import org.jspecify.annotations.NullMarked;

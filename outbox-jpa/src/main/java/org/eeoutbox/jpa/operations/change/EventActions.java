@@ -1,0 +1,188 @@
+package org.eeoutbox.jpa.operations.change;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.AuditLog;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
+import org.eeoutbox.jpa.operations.audit.SkippedCopy;
+import org.eeoutbox.jpa.operations.tables.Blocks;
+import org.eeoutbox.jpa.operations.tables.Copies;
+import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
+import org.eeoutbox.jpa.store.state.Transitions;
+import org.eeoutbox.jpa.store.state.Transitions.Unblocked;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Repair;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on one event. Each reads the event again under its shard's lock, since a relay or an operator may have moved it. */
+public final class EventActions {
+
+    private static final String PAUSE_TO_REPAIR = ". To repair this event, pause its channel first";
+
+    private EventActions() {}
+
+    /** Retries a quarantined event. */
+    public static Decision republish(Session session, UUID id) throws SQLException {
+        EventRow row = locked(session, id);
+        return row != null && isQuarantined(row.info()) ? republish(session, row) : rejected(session, id, row);
+    }
+
+    /** The caller holds the lock. A skipped event is sent like a replay, so that it cannot block its aggregate again. */
+    public static Decision republish(Session session, EventRow row) throws SQLException {
+        boolean blocks = isBlocker(session, row);
+        boolean skipped = !blocks && row.info().sequence().isPresent();
+        session.transitions(row.shardId()).requeue(row.id(), skipped ? Waiting.REPLAY : Waiting.RETRY);
+        String retried = "Event " + row.id() + " will be retried "
+                + session.soon(row.aggregate().channel());
+        if (skipped) {
+            return Decision.done(row, retried + ", out of order: its aggregate has skipped it.");
+        }
+        return Decision.done(row, retried + (blocks ? ", followed by its successors." : "."));
+    }
+
+    /** Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another. */
+    public static Decision discard(Session session, UUID id) throws SQLException {
+        EventRow row = withdrawn(session, id, Optional.empty());
+        if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
+            return discard(session, row);
+        }
+        return rejected(session, id, row);
+    }
+
+    /** The caller holds the lock. */
+    public static Decision discard(Session session, EventRow row) throws SQLException {
+        EventInfo event = row.info();
+        boolean blocks = isBlocker(session, row);
+        Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
+        Optional<String> origin = Audit.originId(session, event.aggregate(), event.id());
+        Transitions transitions = session.transitions(row.shardId());
+        transitions.discard(event.id(), event.state());
+        Unblocked freed = blocks ? transitions.skip(event.aggregate(), event.id()) : Unblocked.NONE;
+        String consequence = freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : ".";
+        return Decision.done(row, ReleasedSentences.discard(event) + consequence)
+                .skipping(copy)
+                .withOrigin(origin)
+                .discarding(event);
+    }
+
+    /** Replaces the content of an event that has failed or is its aggregate's next one, or of any on a paused channel. */
+    public static Decision repair(Session session, UUID id, Repair repair) throws SQLException {
+        EventRepair change = new EventRepair(session, repair);
+        if (change.labelsClearTextAsEncrypted(id)) {
+            return Decision.rejected(
+                    "Event " + id + " would have the content type " + AesGcmProtector.CONTENT_TYPE
+                            + " and a payload that is not encrypted. Encrypt it with AesGcmProtector.protect first.",
+                    null,
+                    id);
+        }
+        EventRow row = withdrawn(session, id, Optional.of(Duration.ZERO));
+        if (row == null
+                || !(isRepairable(row.info())
+                        || session.isRelayPaused(row.aggregate().channel()))) {
+            return rejected(session, id, row);
+        }
+        Optional<String> changes = change.applyTo(row.info());
+        if (changes.isEmpty()) {
+            return rejected(session, id, null);
+        }
+        session.transitions(row.shardId()).announceRepair();
+        return Decision.done(row, "Event " + id + " was repaired: " + changes.get() + ".");
+    }
+
+    /** Locks an event and reads it; null if it is not in the outbox, or only in the history. */
+    static @Nullable EventRow locked(Session session, UUID id) throws SQLException {
+        EventRow row = session.events().live(id).orElse(null);
+        if (row == null) {
+            return null;
+        }
+        if (row.shard() != ScheduledEvents.SHARD) {
+            session.lock(row.shardId());
+        } else if (!session.lockScheduled(id)) {
+            return locked(session, id);
+        }
+        return session.events().live(id).orElse(null);
+    }
+
+    /** Like {@link #locked}, but treats an aggregate's first pending event as failed, since the relay may be retrying it in vain. */
+    private static @Nullable EventRow withdrawn(Session session, UUID id, Optional<Duration> retryAfter)
+            throws SQLException {
+        EventRow row = locked(session, id);
+        if (row == null || row.info().state() != EventState.PENDING) {
+            return row;
+        }
+        session.transitions(row.shardId()).withdraw(id, retryAfter);
+        return session.events().live(id).orElse(null);
+    }
+
+    private static boolean isBlocker(Session session, EventRow row) throws SQLException {
+        return row.info().sequence().isPresent()
+                && Blocks.blocker(session.sql(), row.aggregate()).equals(Optional.of(row.id()));
+    }
+
+    static boolean isQuarantined(EventInfo event) {
+        return event.state() == EventState.QUARANTINED;
+    }
+
+    static boolean waitsFor(EventInfo event, String reason) {
+        return event.waiting()
+                .filter(waiting -> waiting.reason().equals(reason))
+                .isPresent();
+    }
+
+    private static boolean waitsAlone(EventInfo event) {
+        return (event.waiting().isPresent() && event.sequence().isEmpty()) || waitsFor(event, Waiting.REPLAY);
+    }
+
+    /** Whether an event waits without having failed, so that it is treated like its aggregate's first pending one. */
+    private static boolean isNext(EventInfo event) {
+        return waitsFor(event, Waiting.RESUMING) || (event.failure().isPresent() && !event.hasFailed());
+    }
+
+    private static boolean isRepairable(EventInfo event) {
+        return isQuarantined(event) || isNext(event) || waitsFor(event, Waiting.RETRY);
+    }
+
+    /** Says where the event is instead. */
+    private static Decision rejected(Session session, UUID id, @Nullable EventRow live) throws SQLException {
+        if (live != null) {
+            return Decision.rejected(
+                    "Event " + id + " " + describeState(session, live.info()) + ".", live.aggregate(), id);
+        }
+        List<EventInfo> copies = session.copies().unpublished(id.toString());
+        String parked = copies.isEmpty() ? "" : " Use the ID of a parked copy: " + Copies.list(copies) + ".";
+        Optional<EventRow> row = session.events().anywhere(id);
+        String state = row.isPresent()
+                ? describeState(session, row.get().info())
+                : "is not in the outbox"
+                        + new AuditLog(session).describeDiscard(id).orElse("");
+        return Decision.rejected("Event " + id + " " + state + "." + parked, null, id);
+    }
+
+    private static String describeState(Session session, EventInfo event) throws SQLException {
+        return switch (event.state()) {
+            case PENDING ->
+                "is pending and will be published "
+                        + session.soon(event.aggregate().channel())
+                        + ", after its aggregate's earlier events. If the first of them is stuck, repair or discard it"
+                        + PAUSE_TO_REPAIR;
+            case WAITING -> {
+                EventInfo.Waiting waiting = event.waiting().orElseThrow();
+                yield "is not quarantined but waiting (" + waiting.reason()
+                        + waiting.until().map(time -> ", due at " + time).orElse("") + ")"
+                        + (isRepairable(event) ? "" : PAUSE_TO_REPAIR);
+            }
+            case QUARANTINED -> "is quarantined";
+            case PUBLISHED -> "was published at " + event.since();
+        };
+    }
+}

@@ -1,0 +1,100 @@
+package org.eeoutbox.jpa.operations.change;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.tables.EventQuery;
+import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.state.Transitions;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+
+/**
+ * Copies events from the history into {@code outbox_waiting}, in the order of their publication. All events of a page are due
+ * at the same time, so the relay sends them by position. Each page is due a little later than the one before, which lets other
+ * waiting events through in between. Used for one replay.
+ */
+public final class Replay {
+
+    private static final int PAGE = 500;
+    private static final Duration PACE = Duration.ofMillis(100);
+
+    private final Operator operator;
+    private final Intent intent;
+    private int pages;
+
+    public Replay(Operator operator, Intent intent) {
+        this.operator = operator;
+        this.intent = intent;
+    }
+
+    public BulkOutcome run(EventCriteria criteria, Consumer<BulkOutcome> progress) {
+        if (criteria.state() != EventState.PUBLISHED) {
+            throw new OutboxOperationException(
+                    "Only published events can be replayed, but the criteria select " + criteria.state() + " ones.");
+        }
+        if (criteria.from().isEmpty()) {
+            throw new OutboxOperationException("A replay needs the time range; set it with EventCriteria.between.");
+        }
+        // A replayed event is published again, and must not match a second time.
+        Instant start = operator.now();
+        BulkCounts counts = new BulkCounts("pending, waiting or quarantined already, or found twice");
+        withoutCopies(EventQuery.of(criteria).and("e.published_at <= ?", start)).forEachPage(operator, PAGE, rows -> {
+            Instant due = start.plus(PACE.multipliedBy(pages++));
+            int copied = operator.run("replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
+            progress.accept(counts.add(rows.size(), copied));
+        });
+        return counts.outcome();
+    }
+
+    /** Copies match only by channel or id. A consumer would otherwise get an event twice, or one that was never published here. */
+    private EventQuery withoutCopies(EventQuery query) {
+        if (query.criteria().channel().isPresent() || query.criteria().id().isPresent()) {
+            return query;
+        }
+        List<String> channels =
+                operator.run("list the channels", session -> session.copies().channels());
+        return channels.isEmpty()
+                ? query
+                : query.and("e.channel NOT IN (" + Sql.repeat("?", channels.size()) + ")", channels.toArray());
+    }
+
+    /** The locks keep two replays of the same events apart. They lock no shard, since much history can take a while to read. */
+    private int copy(Session session, EventCriteria criteria, List<EventRow> rows, Instant due) throws SQLException {
+        Set<String> channels = new TreeSet<>();
+        rows.forEach(row -> channels.add(row.aggregate().channel()));
+        for (String channel : channels) {
+            session.lockAgainstOperators(channel);
+        }
+        Instant first = rows.get(0).info().since();
+        Instant last = rows.get(rows.size() - 1).info().since();
+        List<UUID> ids = rows.stream().map(EventRow::id).toList();
+        int copied = Transitions.replay(session.sql(), ids, first, last, due);
+        if (copied > 0) {
+            // An id without a channel or a type may select several aggregates.
+            List<AggregateKey> aggregates =
+                    rows.stream().map(EventRow::aggregate).distinct().toList();
+            boolean named = (criteria.aggregateId().isPresent() || rows.size() == 1) && aggregates.size() == 1;
+            String detail = copied + " events published from " + first + " to " + last + " are sent again, from event "
+                    + ids.get(0) + " to " + ids.get(ids.size() - 1) + ".";
+            Decision decision = new Decision(
+                    /* done= */ true, detail, named ? aggregates.get(0) : null, ids.size() == 1 ? ids.get(0) : null);
+            Audit.write(session, "replay", intent, decision);
+        }
+        return copied;
+    }
+}

@@ -1,0 +1,55 @@
+package org.eeoutbox.jpa.operations.change;
+
+import java.sql.SQLException;
+import java.util.List;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.Outcome;
+
+/** The operations on a whole channel or store. */
+public final class StoreActions {
+
+    private StoreActions() {}
+
+    /** Pauses or resumes a channel. */
+    public static Outcome setPaused(Operator operator, String channel, boolean paused, Intent intent) {
+        // Rejects a name that no table can hold.
+        EventCriteria.in(EventState.PENDING).channel(channel);
+        String action = paused ? "pause" : "resume";
+        String update = paused
+                ? "UPDATE outbox_channel SET paused_since = CURRENT_TIMESTAMP WHERE channel = ? AND paused_since IS NULL"
+                : "UPDATE outbox_channel SET paused_since = NULL WHERE channel = ? AND paused_since IS NOT NULL";
+        String state = "The channel '" + channel + "' is " + (paused ? "paused" : "not paused");
+        return operator.run(action + " the channel " + channel, intent.dryRun(), session -> {
+            boolean changed = session.sql().update(update, channel) > 0;
+            Outcome outcome = new Outcome(changed, changed ? state + " now." : whyNot(session, channel, state));
+            Audit.write(session, action, intent, channel, outcome);
+            return outcome;
+        });
+    }
+
+    private static String whyNot(Session session, String channel, String state) throws SQLException {
+        List<String> channels = session.channels();
+        return channels.contains(channel)
+                ? state + "; nothing changed."
+                : "Unknown channel '" + channel + "'. Known channels: " + channels + ".";
+    }
+
+    /** Moves all sequences above those lost in a restore. Changes two rows; each counter follows at its next event. */
+    public static Outcome restartSequences(Operator operator, Intent intent) {
+        return operator.run("restart the sequences", intent.dryRun(), session -> {
+            Migrations.require(session.sql(), SequenceFloor.SCHEMA_VERSION, "Restarting sequences");
+            String result = "Every aggregate continues at sequence " + SequenceFloor.restart(session.sql())
+                    + ". Stored events keep their sequences.";
+            Audit.write(session, "restart-sequences", intent, new Decision(/* done= */ true, result, null, null));
+            return new Outcome(true, result);
+        });
+    }
+}

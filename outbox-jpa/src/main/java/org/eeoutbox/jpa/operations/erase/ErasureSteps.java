@@ -1,0 +1,87 @@
+package org.eeoutbox.jpa.operations.erase;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.spi.ShardId;
+
+/** The short transactions of one erasure, and the number of rows that they have erased. */
+final class ErasureSteps {
+
+    private final Operator operator;
+    private final String what;
+    private final ErasableHistory history;
+    private final Map<String, Long> erased = new TreeMap<>();
+
+    /** Checks the operator's privileges. {@code what} completes "The database could not". */
+    ErasureSteps(Operator operator, String what) {
+        this.operator = operator;
+        this.what = what;
+        this.history = ErasableHistory.of(operator);
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    ErasableHistory history() {
+        return history;
+    }
+
+    <T> T run(Session.Work<T> work) {
+        return operator.run(what, work);
+    }
+
+    /** Runs the work until it finds no more rows. */
+    void repeat(String table, Session.Work<Integer> work) {
+        for (int count = run(work); count > 0; count = run(work)) {
+            add(table, count);
+        }
+    }
+
+    /** Erases an aggregate's block and, if asked to, its unpublished events, under the lock of each shard that has some. */
+    void eraseUnpublished(AggregateRows rows, boolean includeEvents) {
+        AggregateKey key = rows.aggregate();
+        for (int shard : run(session -> rows.shards(session.sql()))) {
+            UnpublishedEvents.Step step;
+            do {
+                step = run(session -> {
+                    session.lockIfServed(new ShardId(key.channel(), shard));
+                    UnpublishedEvents events = new UnpublishedEvents(session.sql(), session.dialect(), key, shard);
+                    return includeEvents ? events.erase(AggregateRows.STEP) : events.eraseUnusedBlock();
+                });
+                step.rows().forEach(this::add);
+            } while (step.more());
+        }
+    }
+
+    /** Raising the floor for the first time changes the numbering of all new aggregates, which one erasure should not. */
+    boolean isFloorInUse() {
+        return run(session ->
+                session.sql().exists("SELECT 1 FROM outbox_schema WHERE version = ?", SequenceFloor.SCHEMA_VERSION)
+                        && SequenceFloor.START.read(session.sql()) > 0);
+    }
+
+    /** Lets new counters start above a sequence whose counter is about to be erased. */
+    void raiseFloor(long last) {
+        run(session -> {
+            SequenceFloor.raiseStart(session.sql(), last);
+            return true;
+        });
+    }
+
+    void add(String table, long count) {
+        if (count > 0) {
+            erased.merge(table, count, Long::sum);
+        }
+    }
+
+    /** By table, without zeros. */
+    Map<String, Long> erased() {
+        return new TreeMap<>(erased);
+    }
+}

@@ -1,0 +1,62 @@
+package org.eeoutbox.jpa.operations.tables;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventDetails.Block;
+import org.eeoutbox.spi.ShardId;
+
+/** Reads what blocks an aggregate. Whoever changes a block holds the lock of its shard. */
+public final class Blocks {
+
+    private static final String SELECT = "SELECT held, event_id, sequence, previous_sequence, since,"
+            + " (SELECT COUNT(*) FROM outbox_waiting w WHERE w.channel = b.channel AND w.aggregatetype = b.aggregatetype"
+            + " AND w.aggregateid = b.aggregateid AND w.reason = '" + Waiting.BLOCKED
+            + "') AS successors FROM outbox_blocked b";
+
+    private Blocks() {}
+
+    /** The aggregate's block, or its last skipped event. */
+    public static Optional<Block> of(Sql sql, AggregateKey aggregate) throws SQLException {
+        return sql.first(
+                row -> new Block(
+                        row.getBoolean("held"),
+                        sql.uuid(row, "event_id"),
+                        row.getLong("sequence"),
+                        row.getLong("previous_sequence"),
+                        requireNonNull(sql.instant(row, "since")),
+                        row.getLong("successors")),
+                select(SELECT, aggregate));
+    }
+
+    /** The event that blocks an aggregate. Unlike {@link #of}, this does not count the successors. */
+    public static Optional<UUID> blocker(Sql sql, AggregateKey aggregate) throws SQLException {
+        return sql.first(
+                row -> sql.uuid(row, "event_id"),
+                select("SELECT event_id FROM outbox_blocked", aggregate)
+                        .and("held = " + sql.syntax().literal(true)));
+    }
+
+    /** Locks the shard of an aggregate that has a block or a skipped event, and returns that shard. */
+    public static Optional<ShardId> lock(Session session, AggregateKey aggregate) throws SQLException {
+        Optional<ShardId> shard = session.sql()
+                .first(
+                        row -> new ShardId(aggregate.channel(), row.getInt("shard")),
+                        select("SELECT shard FROM outbox_blocked", aggregate));
+        if (shard.isPresent()) {
+            session.lock(shard.get());
+        }
+        return shard;
+    }
+
+    private static Fragment select(String select, AggregateKey aggregate) {
+        return Fragment.of(select).where(AggregateClause.of(aggregate.channel(), aggregate.type(), aggregate.id()));
+    }
+}

@@ -1,0 +1,47 @@
+package org.eeoutbox.jpa.operations.tables;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+
+/**
+ * An operator's access to one store. Runs each piece of work in a local transaction of its own.
+ *
+ * @param name for the audit
+ * @param withTenants whether the application is known to have tenants; otherwise a sample of the events decides
+ * @param impliedTenant the current tenant, if the operation names no other
+ */
+public record Operator(
+        String name, SqlRunner runner, Schema schema, boolean withTenants, Optional<String> impliedTenant) {
+
+    /** Commits the work. {@code what} completes the sentence "The database could not". */
+    public <T> T run(String what, Session.Work<T> work) {
+        return run(what, /* dryRun= */ false, work);
+    }
+
+    /** Commits the work, or rolls a dry run back. */
+    public <T> T run(String what, boolean dryRun, Session.Work<T> work) {
+        return runner.commitRetrying(what, dryRun, sql -> work.in(new Session(sql, this)));
+    }
+
+    /** The time by the database's clock. */
+    public Instant now() {
+        return run("read the current time", session -> session.sql().now());
+    }
+
+    /** The key as the tables have it. Throws {@link org.eeoutbox.OutboxOperationException} if none can hold it. */
+    public AggregateKey stored(AggregateKey key) {
+        AggregateKey stored = impliedTenant
+                .map(tenant -> AggregateKey.ofTenant(tenant, key.channel(), key.type(), key.id()))
+                .orElse(key);
+        EventCriteria.in(EventState.PENDING)
+                .channel(stored.channel())
+                .aggregateType(stored.type())
+                .aggregateId(stored.id());
+        return stored;
+    }
+}

@@ -1,0 +1,122 @@
+package org.eeoutbox.jpa.operations.tables;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
+import org.eeoutbox.jpa.store.state.Transitions;
+import org.eeoutbox.spi.ShardId;
+
+/** One transaction of an operator: its statements, locks and state transitions. */
+public final class Session {
+
+    /** The work of one transaction, which is repeated after a transient failure. */
+    public interface Work<T> {
+        T in(Session session) throws SQLException;
+    }
+
+    /** Longer than a relay may hold a shard. */
+    private static final int LOCK_TIMEOUT_SECONDS = 30;
+
+    private final Sql sql;
+    private final Operator operator;
+    private final Dialect dialect;
+    private final Map<ShardId, Transitions> shards = new HashMap<>();
+    private int version;
+
+    Session(Sql sql, Operator operator) {
+        this.sql = sql;
+        this.operator = operator;
+        this.dialect = operator.schema().dialect();
+    }
+
+    public Sql sql() {
+        return sql;
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
+
+    /** The operator's name. */
+    public String actor() {
+        return operator.name();
+    }
+
+    public EventReader events() {
+        return new EventReader(sql);
+    }
+
+    public Copies copies() {
+        return new Copies(sql);
+    }
+
+    /** Whether the tables have tenants' events. */
+    public boolean hasTenants() throws SQLException {
+        return operator.withTenants() || TenantUse.isInSample(sql);
+    }
+
+    /** Whether the tables have at least this schema version. Each transaction asks again, since they are migrated while nodes run. */
+    public boolean hasVersion(int wanted) throws SQLException {
+        if (version == 0) {
+            version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
+                    .orElseThrow();
+        }
+        return version >= wanted;
+    }
+
+    /** The caller holds the shard's lock. One instance per shard, because it limits the rows that a transaction moves. */
+    public Transitions transitions(ShardId shard) {
+        return shards.computeIfAbsent(shard, key -> new Transitions(sql, dialect, key));
+    }
+
+    /** Keeps relays and other operators away from a shard until the transaction ends. */
+    public void lock(ShardId shard) throws SQLException {
+        if (!lockIfServed(shard)) {
+            throw new OutboxStoreException("The channel '" + shard.channel() + "' has no shard " + shard.shard()
+                    + " in outbox_shard, so no relay has ever served it. Start one with this channel.");
+        }
+    }
+
+    /** Like {@link #lock}, but returns {@code false} if no relay has registered the shard. */
+    public boolean lockIfServed(ShardId shard) throws SQLException {
+        return new Transitions(sql.withTimeout(LOCK_TIMEOUT_SECONDS), dialect, shard).lock();
+    }
+
+    /** Locks a scheduled event, which is in no shard yet; {@code false} if it has been released or cancelled. */
+    public boolean lockScheduled(UUID id) throws SQLException {
+        String row = "outbox_waiting WHERE id = ? AND shard = " + ScheduledEvents.SHARD;
+        return dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, id);
+    }
+
+    /** Keeps other operators away from a channel until the transaction ends. Relays wait only to release scheduled events. */
+    public void lockAgainstOperators(String channel) throws SQLException {
+        String row = "outbox_channel WHERE channel = ?";
+        dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, channel);
+    }
+
+    /** When a due event will be sent, for a message. */
+    public String soon(String channel) throws SQLException {
+        return sql.exists("SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel)
+                ? "once the channel '" + channel + "' is resumed"
+                : "now";
+    }
+
+    /** Whether nothing publishes the channel. A pause does not stop an external reader. */
+    public boolean isRelayPaused(String channel) throws SQLException {
+        return sql.exists(
+                "SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL AND "
+                        + Publisher.RELAY.condition(),
+                channel);
+    }
+
+    public List<String> channels() throws SQLException {
+        return sql.strings("SELECT channel FROM outbox_channel ORDER BY channel");
+    }
+}

@@ -1,0 +1,217 @@
+package org.eeoutbox.jpa.operations.view;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.operations.audit.AuditRecord;
+import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
+import org.eeoutbox.jpa.operations.tables.LinkedRow;
+import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.operations.view.InboxEvidence.Absent;
+import org.eeoutbox.jpa.operations.view.InboxEvidence.Doubtful;
+import org.eeoutbox.jpa.operations.view.InboxEvidence.Finding;
+import org.eeoutbox.jpa.operations.view.InboxEvidence.Processed;
+import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.ConsumerView;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.EventView;
+
+/**
+ * Turns the facts about an aggregate's events into views, and decides which consumers each one lists.
+ *
+ * <p>A broker's incoming channel need not have the outgoing one's name. So besides the {@link Subscriptions} of that name, a
+ * channel has the consumers with a key or a copy of any of these events from it, and those of the channels with such a copy.
+ */
+final class EventDescriber {
+
+    private static final int MAX_STACK_TRACES = 200;
+
+    private final Lookup lookup;
+    private final Optional<AggregateRef> aggregate;
+    private final Optional<String> tenant;
+    private final InboxEvidence inbox;
+    private final Subscriptions subscriptions;
+    private final Map<Optional<String>, Set<String>> consumersByChannel = new HashMap<>();
+    private final Map<UUID, String> stackTraces = new HashMap<>();
+
+    EventDescriber(Lookup lookup, AggregateRef aggregate, List<EventFacts> context) throws SQLException {
+        this(lookup, Optional.of(aggregate), aggregate.tenant(), context);
+    }
+
+    /** Reads the inbox, which must come after the rows: a copy leaves its table only once its key is committed. */
+    EventDescriber(Lookup lookup, Optional<AggregateRef> aggregate, Optional<String> tenant, List<EventFacts> context)
+            throws SQLException {
+        this.lookup = lookup;
+        this.aggregate = aggregate;
+        this.tenant = tenant;
+        List<ReceivedEvent> keyed = new ArrayList<>();
+        for (EventFacts event : context) {
+            event.received().ifPresent(keyed::add);
+            event.requests().forEach(request -> keyed.add(keyOf(request)));
+        }
+        this.inbox = new InboxEvidence(lookup, tenant, keyed);
+        this.subscriptions = new Subscriptions(lookup);
+        Map<Optional<String>, List<EventFacts>> byChannel =
+                context.stream().collect(Collectors.groupingBy(EventFacts::channel));
+        for (Map.Entry<Optional<String>, List<EventFacts>> channel : byChannel.entrySet()) {
+            consumersByChannel.put(channel.getKey(), consumers(channel.getValue()));
+        }
+    }
+
+    private static ReceivedEvent keyOf(UUID request) {
+        return ReceivedEvent.of(ReprocessRequest.inboxKey(request));
+    }
+
+    private Set<String> consumers(List<EventFacts> events) throws SQLException {
+        Set<String> consumers = new TreeSet<>();
+        Set<String> incoming = new HashSet<>();
+        for (EventFacts event : events) {
+            event.channel().ifPresent(incoming::add);
+            for (String channel : event.parkingChannels()) {
+                incoming.add(ParkingChannel.parse(channel).orElseThrow().channel());
+                consumers.add(subscriptions.consumerOf(channel));
+            }
+            event.received()
+                    .ifPresent(received ->
+                            consumers.addAll(inbox.firstUses(received.id()).keySet()));
+        }
+        Instant oldest = events.stream()
+                .map(EventFacts::time)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        consumers.addAll(subscriptions.of(incoming, oldest));
+        return consumers;
+    }
+
+    List<EventView> describe(List<EventFacts> events) throws SQLException {
+        readStackTraces(events);
+        List<EventView> views = new ArrayList<>();
+        for (EventFacts event : events) {
+            Optional<LinkedRow> own = event.own();
+            views.add(new Views.Event(
+                    event.id(),
+                    aggregate,
+                    event.channel(),
+                    event.type(),
+                    event.sequence().map(OptionalLong::of).orElse(OptionalLong.empty()),
+                    event.occurredAt(),
+                    event.state(),
+                    own.map(LinkedRow::info),
+                    event.publishedAt(),
+                    own.flatMap(LinkedRow::blockedBy),
+                    own.filter(row -> row.info().hasFailed()).map(row -> stackTraces.get(row.id())),
+                    consumers(event),
+                    event.actions().stream().map(AuditRecord::entry).toList()));
+        }
+        return List.copyOf(views);
+    }
+
+    /** Apart from the rows, since a stack trace is long, and most rows that were read may not be shown. */
+    private void readStackTraces(List<EventFacts> events) throws SQLException {
+        List<EventInfo> failed = events.stream()
+                .flatMap(event -> Stream.concat(event.ownRows().stream(), event.copies().stream()))
+                .map(LinkedRow::info)
+                .filter(EventInfo::hasFailed)
+                .toList();
+        if (failed.isEmpty() || !lookup.session().hasVersion(6)) {
+            return;
+        }
+        if (failed.size() > MAX_STACK_TRACES) {
+            lookup.note("Only the newest " + MAX_STACK_TRACES + " failures have their stack traces here.");
+        }
+        Map<EventState, List<UUID>> byState = failed.stream()
+                .limit(MAX_STACK_TRACES)
+                .collect(Collectors.groupingBy(
+                        EventInfo::state, Collectors.mapping(EventInfo::id, Collectors.toList())));
+        for (Map.Entry<EventState, List<UUID>> ids : byState.entrySet()) {
+            String table = StateTable.of(ids.getKey()).tableName();
+            lookup.list(
+                            table,
+                            row -> Map.entry(lookup.sql().uuid(row, "id"), row.getString("stack_trace")),
+                            Fragment.of("SELECT id, stack_trace FROM " + table + " WHERE stack_trace IS NOT NULL")
+                                    .and(Fragment.in("id", ids.getValue())))
+                    .forEach(trace -> stackTraces.put(trace.getKey(), trace.getValue()));
+        }
+    }
+
+    private List<ConsumerView> consumers(EventFacts event) throws SQLException {
+        Set<String> names = new TreeSet<>(consumersByChannel.getOrDefault(event.channel(), Set.of()));
+        Optional<String> failed = failedConsumer(event, names);
+        failed.ifPresent(names::add);
+        Map<String, String> parkedFor = new HashMap<>();
+        for (String channel : event.parkingChannels()) {
+            parkedFor.put(channel, subscriptions.consumerOf(channel));
+        }
+        List<ConsumerView> views = new ArrayList<>();
+        for (String name : names) {
+            ConsumerFacts.Traces traces = new ConsumerFacts.Traces(
+                    event.copies().stream()
+                            .filter(copy -> name.equals(parkedFor.get(copy.channel())))
+                            .toList(),
+                    event.actions().stream()
+                            .filter(action -> name.equals(parkedFor.get(action.channel())))
+                            .toList());
+            ConsumerFacts facts =
+                    new ConsumerFacts(name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
+            Optional<ConsumerView> reprocessing = event.requests().stream()
+                    .filter(request -> !traces.only(request::equals).isEmpty())
+                    .findFirst()
+                    .map(request ->
+                            facts.ofRequest(finding(name, Optional.of(keyOf(request))), traces.only(request::equals)));
+            views.add(facts.view(finding(name, event.received()), traces, reprocessing));
+        }
+        return List.copyOf(views);
+    }
+
+    private Finding finding(String consumer, Optional<ReceivedEvent> event) {
+        Finding finding = event.map(received -> inbox.of(consumer, received))
+                .orElseGet(() -> new Doubtful("The event's ID is not known, so the inbox cannot show it."));
+        return finding instanceof Absent && subscriptions.lacksInbox(consumer)
+                ? new Doubtful("The consumer is not @Idempotent, so nothing records its calls.")
+                : finding;
+    }
+
+    /**
+     * Without parking, a local event's row has one error for all consumers. It names a method, and no table maps that to a
+     * consumer. So the method is listed itself, unless only one consumer can be meant, or only one has its class's name.
+     */
+    private Optional<String> failedConsumer(EventFacts event, Set<String> listed) {
+        String error = event.own()
+                .flatMap(row -> row.info().failure())
+                .map(EventInfo.Failure::error)
+                .orElse("");
+        ReleasedSentences.FailedMethod method =
+                ReleasedSentences.failedMethod(error).orElse(null);
+        if (method == null) {
+            return listed.stream()
+                    .filter(name -> ReleasedSentences.names(error, name))
+                    .findFirst();
+        }
+        List<String> candidates = listed.stream()
+                .filter(name -> !(finding(name, event.received()) instanceof Processed))
+                .toList();
+        if (candidates.size() > 1 || !subscriptions.areComplete(event.channel().orElseThrow())) {
+            candidates = candidates.stream()
+                    .filter(method.className()::equalsIgnoreCase)
+                    .toList();
+        }
+        return Optional.of(candidates.size() == 1 ? candidates.get(0) : method.name());
+    }
+}

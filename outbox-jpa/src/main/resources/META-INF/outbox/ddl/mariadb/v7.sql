@@ -1,0 +1,8 @@
+-- EE Outbox, MariaDB 10.11 and later, schema version 7. Only adds to version 6, so running nodes keep working.
+-- Run it once after v6.sql, as the owner of the schema. A statement ends with a semicolon at the end of a line.
+
+-- Whether an operation was carried out or rejected, and the type and sequence of an event that was discarded.
+-- They are null in the rows of earlier releases, which have these facts only as sentences in the detail.
+ALTER TABLE outbox_audit ADD COLUMN done boolean, ADD COLUMN event_type varchar(255), ADD COLUMN event_sequence bigint;
+
+INSERT INTO outbox_schema (version) VALUES (7);
