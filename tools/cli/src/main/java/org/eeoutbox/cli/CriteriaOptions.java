@@ -1,9 +1,9 @@
 package org.eeoutbox.cli;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.operations.Filters;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -54,18 +54,16 @@ final class CriteriaOptions {
     }
 
     EventCriteria in(EventState state) {
-        EventCriteria criteria = EventCriteria.in(state);
-        criteria = tenant == null ? criteria : criteria.tenant(tenant);
-        criteria = channel == null ? criteria : criteria.channel(channel);
-        criteria = aggregateType == null ? criteria : criteria.aggregateType(aggregateType);
-        criteria = aggregateId == null ? criteria : criteria.aggregateId(aggregateId);
-        criteria = type == null ? criteria : criteria.type(type);
-        criteria = errorKind == null ? criteria : criteria.errorKind(errorKind);
-        if (from == null && until == null) {
-            return criteria;
-        }
-        return criteria.between(
-                from == null ? Instant.MIN : from.instant(), until == null ? Instant.MAX : until.instant());
+        return new Filters(
+                        Optional.ofNullable(tenant),
+                        Optional.ofNullable(channel),
+                        Optional.ofNullable(aggregateType),
+                        Optional.ofNullable(aggregateId),
+                        Optional.ofNullable(type),
+                        Optional.ofNullable(errorKind),
+                        Optional.ofNullable(from).map(TimeArgument::instant),
+                        Optional.ofNullable(until).map(TimeArgument::instant))
+                .in(state);
     }
 
     Optional<String> channel() {

@@ -3,7 +3,7 @@ package org.eeoutbox.cli;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxInspection;
@@ -104,7 +104,10 @@ abstract class DatabaseCommand extends BaseCommand {
 
     private void nameParked(String channel, List<String> known, String argument) {
         List<String> parked = known.stream()
-                .filter(name -> name.startsWith(channel + Parking.SEPARATOR))
+                .filter(name -> !name.equals(channel)
+                        && ParkingChannel.parse(name)
+                                .filter(parts -> parts.isOf(channel))
+                                .isPresent())
                 .toList();
         if (!parked.isEmpty()) {
             tell(Texts.lines("outboxctl: this does not include parked events. For those, use " + argument + " "

@@ -2,6 +2,7 @@ package org.eeoutbox.cli;
 
 import java.util.List;
 import java.util.Optional;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.EventView;
@@ -78,10 +79,7 @@ final class InspectCommand extends DatabaseCommand {
         String id = words.get(words.size() - 1);
         SearchResult found = inspection().search(id, Optional.ofNullable(tenant));
         if (words.size() == 2) {
-            List<AggregateRef> ofType = found.aggregates().stream()
-                    .filter(aggregate -> aggregate.type().equals(words.get(0)))
-                    .toList();
-            return result(ofType, List.of(), found);
+            return result(Finder.ofType(words.get(0), found), List.of(), found);
         }
         List<EventView> events = found.events();
         String canonical = Outboxctl.withHyphens(id);

@@ -6,17 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.internal.payload.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
-import org.eeoutbox.operations.EventDetails;
-import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.OutboxOperations;
-import org.eeoutbox.operations.ParkedEvent;
-import org.eeoutbox.operations.SearchResult;
 import org.eeoutbox.spi.AesGcmProtector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,17 +65,14 @@ final class ShowCommand extends DatabaseCommand {
     @Override
     int run(OutboxOperations operations, Report report) {
         String asked = id == null ? originalId : id.toString();
-        List<ParkedEvent> parked = operations.parked(asked);
-        Optional<EventDetails> details = Optional.ofNullable(id)
-                .flatMap(operations::show)
-                .or(() -> parked.stream()
-                        .findFirst()
-                        .flatMap(copy -> operations.show(copy.event().id())));
+        Finder.Found event = new Finder(operations, inspection())
+                .event(Optional.ofNullable(id), asked, e -> "the event's consumers are unknown. " + e.getMessage())
+                .orElse(null);
         boolean wanted = payload || payloadFile != null;
-        Optional<EventContent> content = wanted
-                ? details.flatMap(found -> operations.content(found.event().id()))
+        Optional<EventContent> content = wanted && event != null
+                ? operations.content(event.details().event().id())
                 : Optional.empty();
-        if (details.isEmpty() || wanted && content.isEmpty()) {
+        if (event == null || wanted && content.isEmpty()) {
             tell("outboxctl: there is no event " + Texts.lines(asked)
                     + ". 'outboxctl inspect' also finds discarded and received events.");
             return Outboxctl.NOT_DONE;
@@ -92,12 +84,12 @@ final class ShowCommand extends DatabaseCommand {
         if (payloadFile != null) {
             bytes.ifPresent(this::write);
         }
-        UUID shown = details.get().event().id();
+        event.notes().forEach(note -> tell("outboxctl: " + Texts.lines(note)));
         report.details(
-                details.get(),
-                parked,
-                operations.stackTrace(shown),
-                view(shown),
+                event.details(),
+                event.parked(),
+                event.stackTrace(),
+                event.view(),
                 payload ? content.map(found -> printable(found, report)) : Optional.empty());
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
@@ -105,18 +97,6 @@ final class ShowCommand extends DatabaseCommand {
             return Outboxctl.NOT_DONE;
         }
         return 0;
-    }
-
-    /** A repair needs this command, so it works even if this larger query fails. */
-    private Optional<EventView> view(UUID event) {
-        try {
-            SearchResult found = inspection().search(event.toString(), Optional.empty());
-            found.notes().forEach(note -> tell("outboxctl: " + Texts.lines(note)));
-            return found.events().stream().findFirst();
-        } catch (OutboxStoreException e) {
-            tell("outboxctl: the event's consumers are unknown. " + Texts.lines(String.valueOf(e.getMessage())));
-            return Optional.empty();
-        }
     }
 
     /** A table would alter a binary payload that happens to be valid UTF-8. JSON escapes it without loss. */

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.operations.Filters;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.EventCriteria;
@@ -102,18 +103,16 @@ record Parameters(Map<String, String> values) {
     }
 
     EventCriteria criteria(EventState state) {
-        EventCriteria criteria = EventCriteria.in(state);
-        criteria = optional("tenant").map(criteria::tenant).orElse(criteria);
-        criteria = optional("channel").map(criteria::channel).orElse(criteria);
-        criteria = optional("aggregateType").map(criteria::aggregateType).orElse(criteria);
-        criteria = optional("aggregateId").map(criteria::aggregateId).orElse(criteria);
-        criteria = optional("type").map(criteria::type).orElse(criteria);
-        criteria = optional("errorKind").map(criteria::errorKind).orElse(criteria);
-        Optional<Instant> from = time("from");
-        Optional<Instant> until = time("until");
-        return from.isEmpty() && until.isEmpty()
-                ? criteria
-                : criteria.between(from.orElse(Instant.MIN), until.orElse(Instant.MAX));
+        return new Filters(
+                        optional("tenant"),
+                        optional("channel"),
+                        optional("aggregateType"),
+                        optional("aggregateId"),
+                        optional("type"),
+                        optional("errorKind"),
+                        time("from"),
+                        time("until"))
+                .in(state);
     }
 
     Optional<Instant> time(String name) {

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
@@ -121,36 +122,21 @@ record Queries(Backend backend) {
                 StoreSummary.all(backend.relay));
     }
 
-    /** The ID of a received event, which need not be a UUID, leads to its first parked copy. */
     private Details details(Parameters in) {
-        Optional<UUID> id = in.uuid();
-        List<ParkedEvent> parked = backend.operations.parked(
-                id.map(UUID::toString).orElse(in.required("id").strip()));
-        EventDetails details = id.flatMap(backend.operations::show)
-                .or(() -> parked.stream()
-                        .findFirst()
-                        .flatMap(copy -> backend.operations.show(copy.event().id())))
-                .orElseThrow(() -> HttpError.noEvent(in.required("id").strip()));
-        Predicate<ParkedEvent> shown =
-                copy -> copy.event().id().equals(details.event().id());
-        Search found = describe(details.event().id());
+        String text = in.required("id").strip();
+        Finder.Found found = new Finder(backend.operations, backend.inspection)
+                .event(in.uuid(), in.uuid().map(UUID::toString).orElse(text), e -> HttpError.of(e).detail)
+                .orElseThrow(() -> HttpError.noEvent(text));
+        EventInfo event = found.details().event();
+        Predicate<ParkedEvent> shown = copy -> copy.event().id().equals(event.id());
         return new Details(
-                details.event(),
-                details.block(),
-                parked.stream().filter(shown).findAny(),
-                parked.stream().filter(shown.negate()).toList(),
-                backend.operations.stackTrace(details.event().id()),
-                found.events().stream().findFirst(),
+                event,
+                found.details().block(),
+                found.parked().stream().filter(shown).findAny(),
+                found.parked().stream().filter(shown.negate()).toList(),
+                found.stackTrace(),
+                found.view(),
                 found.notes());
-    }
-
-    /** The event's page is needed for a repair, so it opens even if this larger query fails. */
-    private Search describe(UUID event) {
-        try {
-            return Search.run(backend, new Parameters(Map.of("id", event.toString())));
-        } catch (OutboxStoreException e) {
-            return new Search(List.of(), List.of(), List.of(HttpError.of(e).detail));
-        }
     }
 
     private History timeline(Parameters in) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.EventInfo;
@@ -26,9 +27,7 @@ record Search(List<AggregateRef> aggregates, List<EventView> events, List<String
         // An aggregate's ID may look like an event's without being written like one, or follow its type: "order 42".
         String[] words = text.strip().split("\\s+", 2);
         List<AggregateRef> aggregates = words.length == 2
-                ? store.inspection.search(words[1], tenant).aggregates().stream()
-                        .filter(aggregate -> aggregate.type().equals(words[0]))
-                        .toList()
+                ? Finder.ofType(words[0], store.inspection.search(words[1], tenant))
                 : in.uuid().isPresent() ? store.inspection.search(text, tenant).aggregates() : List.of();
         return new Search(aggregates, List.of(), found.notes());
     }
