@@ -18,6 +18,18 @@ class ArchitectureTest {
             slices().matching("org.eeoutbox.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule viewsChangesAndErasuresDoNotKnowEachOther =
+            slices().matching("..jpa.operations.(view|change|erase)..").should().notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule theOperationsTablesAndAuditKnowNoOperation = noClasses()
+            .that()
+            .resideInAnyPackage("..operations.tables", "..operations.audit")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("..operations.view", "..operations.change", "..operations.erase");
+
+    @ArchTest
     static final ArchRule sharedCodeKnowsNoDatabase = noClasses()
             .that()
             .resideOutsideOfPackages("..jpa.db..", "..innodb")

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -190,6 +191,7 @@ abstract class TenantErasureContract extends TenantContract {
     void aCopyIsFoundAlthoughItsChannelsNameHasLostTheSeparator() throws SQLException {
         String channel = Parking.channel("c".repeat(91), "billing-service");
         assertThat(channel).doesNotContain("@");
+        relay().open(Set.of(channel));
         tables.published(Event.of("acme/1", 1), PAST);
         UUID own = copy(channel, "acme", "42");
         UUID other = copy(channel, "globex", "initech/42");
