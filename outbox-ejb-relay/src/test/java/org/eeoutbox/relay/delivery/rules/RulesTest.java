@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
@@ -171,5 +172,23 @@ class RulesTest {
 
         assertThat(rules.decide(failure(Kind.FAILED), late).delay()).isEqualTo(DEFAULTS.maxDelay());
         assertThat(rules.decide(failure(Kind.OUTAGE), late).delay()).isEqualTo(Duration.ofSeconds(30));
+    }
+
+    private static Action action(Action.Type type, Verdict.Kind kind, int seconds) {
+        Verdict.Failure failure = new Verdict.Failure(kind, kind.name(), new IllegalStateException());
+        return new Action(type, Duration.ofSeconds(seconds), 0, Optional.of(failure));
+    }
+
+    @Test
+    void aMessageIsSkippedOnlyWhenAllItsConsumersHaveRunOutOfAttempts() {
+        Action skip = action(Action.Type.SKIP, Verdict.Kind.PERMANENT, 0);
+        Action retry = action(Action.Type.RETRY, Verdict.Kind.FAILED, 4);
+        Action wait = action(Action.Type.WAIT, Verdict.Kind.WAIT, 9);
+
+        Action next = Rules.combine(Source.BROKER, List.of(wait, skip, retry), true);
+
+        assertThat(next.type()).isEqualTo(Action.Type.RETRY);
+        assertThat(next.delay()).isEqualTo(retry.delay());
+        assertThat(Rules.combine(Source.BROKER, List.of(skip, skip), true)).isEqualTo(skip);
     }
 }
