@@ -216,7 +216,7 @@ public interface EventMetadata {
      */
     default EventMetadata withRecord(String topic, int partition, long offset, @Nullable String key) {
         RecordMetadata record =
-                RecordMetadata.ofKafka(new RecordMetadata.Place(topic, partition, offset, -1), key, List.of());
+                RecordMetadata.ofKafka(new RecordMetadata.Coordinates(topic, partition, offset, -1), key, List.of());
         return new RecordMetadata(attributes(), headers(), record.details()).withAttempt(attempt(), isLastAttempt());
     }
 

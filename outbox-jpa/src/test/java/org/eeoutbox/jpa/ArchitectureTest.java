@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -56,4 +57,28 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .areAssignableTo(PreparedStatement.class);
+
+    @ArchTest
+    static final ArchRule theApplicationSideIsUsedOnlyFromAbove = layeredArchitecture()
+            .consideringAllDependencies()
+            .layer("inbox")
+            .definedBy("..jpa.inbox..")
+            .layer("capture")
+            .definedBy("..jpa.capture..")
+            .layer("server")
+            .definedBy("..jpa.server..")
+            .layer("provider")
+            .definedBy("..jpa.provider..")
+            .layer("stores")
+            .definedBy("..jpa.wiring.stores..")
+            .whereLayer("inbox")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("capture")
+            .mayOnlyBeAccessedByLayers("inbox")
+            .whereLayer("server")
+            .mayOnlyBeAccessedByLayers("inbox")
+            .whereLayer("provider")
+            .mayOnlyBeAccessedByLayers("inbox", "capture")
+            .whereLayer("stores")
+            .mayOnlyBeAccessedByLayers("inbox", "capture", "server");
 }

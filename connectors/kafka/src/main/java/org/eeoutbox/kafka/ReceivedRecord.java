@@ -12,8 +12,8 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
-import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 import org.jspecify.annotations.Nullable;
 
 /** A record as a message, which unwraps to its {@code ConsumerRecord}. Only its first ack or nack counts. */
@@ -39,11 +39,12 @@ final class ReceivedRecord implements Message<Object>, Assignment.Member, Envelo
 
     @Override
     public Envelope envelope() {
-        Place place = new Place(record.topic(), record.partition(), record.offset(), record.timestamp());
+        Coordinates coordinates =
+                new Coordinates(record.topic(), record.partition(), record.offset(), record.timestamp());
         List<Header> headers = Stream.of(record.headers().toArray())
                 .map(header -> new Header(header.key(), header.value()))
                 .toList();
-        return new Envelope(RecordMetadata.ofKafka(place, record.key(), headers), record.value());
+        return new Envelope(RecordMetadata.ofKafka(coordinates, record.key(), headers), record.value());
     }
 
     @Override

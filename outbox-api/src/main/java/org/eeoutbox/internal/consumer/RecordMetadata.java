@@ -45,7 +45,7 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
      * @param offset from 0
      * @param timestamp in milliseconds since the epoch; -1 if it has none
      */
-    public record Place(String topic, int partition, long offset, long timestamp) {}
+    public record Coordinates(String topic, int partition, long offset, long timestamp) {}
 
     /**
      * Copies the maps.
@@ -79,12 +79,12 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
      * @param all its headers in order
      * @return with attributes if it is a CloudEvent in binary mode
      */
-    public static RecordMetadata ofKafka(Place place, @Nullable Object key, List<Header> all) {
+    public static RecordMetadata ofKafka(Coordinates coordinates, @Nullable Object key, List<Header> all) {
         Map<String, String> details = new HashMap<>(Map.of(
-                "topic", place.topic(),
-                "partition", Integer.toString(place.partition()),
-                "offset", Long.toString(place.offset()),
-                "timestamp", Long.toString(place.timestamp())));
+                "topic", coordinates.topic(),
+                "partition", Integer.toString(coordinates.partition()),
+                "offset", Long.toString(coordinates.offset()),
+                "timestamp", Long.toString(coordinates.timestamp())));
         if (key != null) {
             details.putAll(key instanceof byte[] bytes ? detailOfKey(bytes) : Map.of(KEY, key.toString()));
         }

@@ -11,8 +11,8 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
-import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,8 @@ class ForeignFormatTest {
 
     private static Envelope record(byte[] key, String header, byte[] value) {
         return new Envelope(
-                RecordMetadata.ofKafka(new Place("shop", 3, 5, 0), key, List.of(new Header(header, value))), null);
+                RecordMetadata.ofKafka(new Coordinates("shop", 3, 5, 0), key, List.of(new Header(header, value))),
+                null);
     }
 
     private static Envelope parked(Envelope event) {

@@ -45,7 +45,7 @@ public class Cancellations implements OutboxSchedule {
     private CurrentStore stores;
 
     @Inject
-    private RouteCheck guard;
+    private RouteCheck routes;
 
     private TransactionSynchronizationRegistry registry;
     private EntityManager em;
@@ -110,7 +110,7 @@ public class Cancellations implements OutboxSchedule {
             tenant.check(em, scope.tenant().get(), () -> "The event " + type + " was cancelled");
             return tenant.ownStatements(() -> {
                 // In another tenant's database there would be nothing to cancel, and the event would stay.
-                guard.check(sql, scope, List.of(aggregate.channel()));
+                routes.check(sql, scope, List.of(aggregate.channel()));
                 return rows.delete(aggregate, type);
             });
         } catch (OutboxCaptureException e) {

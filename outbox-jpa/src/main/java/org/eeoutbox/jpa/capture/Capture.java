@@ -69,7 +69,7 @@ public class Capture implements Outbox {
     private CurrentStore stores;
 
     @Inject
-    private RouteCheck guard;
+    private RouteCheck routes;
 
     @Inject
     private EntityCapture entities;
@@ -257,7 +257,7 @@ public class Capture implements Outbox {
         }
         Set<String> channels = new HashSet<>();
         events.forEach(event -> channels.add(event.shard().channel()));
-        guard.check(sql, scope, channels);
+        routes.check(sql, scope, channels);
         JdbcStore store = scope.store();
         return store.name().equals(Tenants.DEFAULT_STORE)
                 ? new EventWriter(sql, store.schema(), entities)

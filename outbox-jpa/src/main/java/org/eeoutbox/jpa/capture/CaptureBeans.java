@@ -82,7 +82,7 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static RouteCheck routeGuard(JdbcStores stores) {
+    static RouteCheck routeCheck(JdbcStores stores) {
         RelayMode mode = RelayMode.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)));
         return new RouteCheck(mode == RelayMode.POLLING, stores::hasEverListed);
     }

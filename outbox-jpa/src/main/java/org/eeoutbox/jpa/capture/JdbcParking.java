@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.capture;
 import static java.util.stream.Collectors.groupingBy;
 
 import jakarta.persistence.PersistenceException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashSet;
@@ -20,17 +19,17 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
-import org.eeoutbox.jpa.jdbc.LocalTransaction;
+import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
-import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -44,13 +43,13 @@ public final class JdbcParking implements Parking {
             "SELECT 1 FROM outbox_event WHERE id = ? UNION ALL SELECT 1 FROM outbox_waiting"
                     + " WHERE id = ? UNION ALL SELECT 1 FROM outbox_quarantine WHERE id = ?";
 
-    private final DataSource dataSource;
+    private final SqlRunner runner;
     private final Schema schema;
     private final int shards;
 
     /** The data source is the relay's. */
     public JdbcParking(DataSource dataSource, Schema schema, int shards) {
-        this.dataSource = dataSource;
+        this.runner = new SqlRunner(dataSource, () -> tables(schema));
         this.schema = schema;
         this.shards = shards;
     }
@@ -75,9 +74,8 @@ public final class JdbcParking implements Parking {
                 String type = keys.get(0).type();
                 ParkedQueues queues = new ParkedQueues(sql, channel, type, id -> PendingEvent.shard(type, id, shards));
                 List<String> ids = keys.stream().map(AggregateKey::id).toList();
-                for (int i = 0; i < ids.size(); i += ParkedQueues.MAX_IDS) {
-                    queues.mayExist(ids.subList(i, Math.min(ids.size(), i + ParkedQueues.MAX_IDS)))
-                            .forEach(id -> empty.remove(new AggregateKey(channel, type, id)));
+                for (List<String> chunk : Chunks.of(ids, ParkedQueues.MAX_IDS)) {
+                    queues.mayExist(chunk).forEach(id -> empty.remove(new AggregateKey(channel, type, id)));
                 }
             }
             return empty;
@@ -114,7 +112,7 @@ public final class JdbcParking implements Parking {
     }
 
     /** A listed store's tables may not fit while the application runs. That is no fault of an event. */
-    private SqlContext tables() {
+    private static SqlContext tables(Schema schema) {
         try {
             return schema.context();
         } catch (OutboxConfigurationException e) {
@@ -123,9 +121,8 @@ public final class JdbcParking implements Parking {
     }
 
     private <T> T read(Sql.Work<T> query) {
-        SqlContext context = tables();
-        try (Connection connection = dataSource.getConnection()) {
-            return query.in(context.on(connection));
+        try {
+            return runner.read(query);
         } catch (SQLException e) {
             throw new OutboxStoreException("Cannot look for parked events" + SqlErrors.describe(e), e);
         }
@@ -141,7 +138,7 @@ public final class JdbcParking implements Parking {
                 ? new Counter(channel, message.aggregateType(), message.aggregateId(), 0)
                 : new Counter(channel, "-", "-", 0);
         try {
-            return LocalTransaction.run(dataSource, tables(), Transitions.IDLE_TIMEOUT, sql -> {
+            return runner.commit(sql -> {
                 if (original != null && !new ClaimedRow(sql, schema.dialect(), original).lockIfUnchanged()) {
                     return Optional.empty();
                 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.provider.TransactionSql;
+import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
@@ -52,7 +53,7 @@ public final class ScheduledRows {
     private List<Candidate> find(AggregateKey aggregate, String type, String locking) {
         String query = "SELECT " + dialect.uuidAsText("id") + " AS event,"
                 + " CASE WHEN available_at <= CURRENT_TIMESTAMP THEN 1 ELSE 0 END AS due FROM outbox_waiting"
-                + " WHERE channel = ? AND aggregatetype = ? AND aggregateid = ? AND type = ? AND reason = '"
+                + " WHERE " + AggregateClause.KEY + " AND type = ? AND reason = '"
                 + Waiting.SCHEDULED + "'"
                 + " ORDER BY position" + locking;
         return sql.query(query, aggregate.channel(), aggregate.type(), aggregate.id(), type).stream()

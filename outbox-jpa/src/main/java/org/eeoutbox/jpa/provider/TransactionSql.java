@@ -35,7 +35,7 @@ public interface TransactionSql extends CallerSql {
         return early(em, 0);
     }
 
-    /** The same with a timeout for each statement, or 0 for none. */
+    /** Like {@link #early(EntityManager)}, with a timeout for each statement, or 0 for none. */
     static TransactionSql early(EntityManager em, int timeoutSeconds) {
         return JpaProvider.of(em).isEclipseLink()
                 ? new ByConnection(em.unwrap(Connection.class), timeoutSeconds)
@@ -43,7 +43,7 @@ public interface TransactionSql extends CallerSql {
     }
 
     /**
-     * The same for statements that may wait long for a lock. They are cancelled before the connection's {@link ReadTimeout},
+     * Like {@link #early(EntityManager, int)}, for statements that may wait long for a lock. They are cancelled before the connection's {@link ReadTimeout},
      * as {@link Sql} does by itself.
      */
     static TransactionSql cancelledInTime(EntityManager em, int timeoutSeconds) {
@@ -67,7 +67,7 @@ public interface TransactionSql extends CallerSql {
     /**
      * Runs statements on a connection that its owner closes.
      *
-     * @param connection that of the transaction
+     * @param connection the transaction's connection
      * @param timeoutSeconds for each statement; 0 for none
      */
     record ByConnection(Connection connection, int timeoutSeconds) implements TransactionSql {

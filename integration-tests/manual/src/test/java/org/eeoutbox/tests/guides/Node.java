@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
-import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.engine.Relay;
@@ -94,7 +94,7 @@ final class Node {
         });
         for (KafkaRecord each : records) {
             RecordMetadata metadata = RecordMetadata.ofKafka(
-                    new Place(each.topic(), 0, offset++, 0), each.key().getBytes(UTF_8), each.headers());
+                    new Coordinates(each.topic(), 0, offset++, 0), each.key().getBytes(UTF_8), each.headers());
             connector.submit(message(each.value(), metadata));
         }
     }

@@ -107,7 +107,7 @@ public final class TextMember {
         return read(path, event, purpose);
     }
 
-    /** The same for the member's value, or one that it wraps. Null also if the value is of no such type. */
+    /** Reads the text of a given value of the member's type, or of a type that the member wraps. Returns null for any other type. */
     @Nullable
     public String readValue(Object value, Predicate<Class<?>> isText, String purpose) {
         for (int i = 0; i < path.size(); i++) {

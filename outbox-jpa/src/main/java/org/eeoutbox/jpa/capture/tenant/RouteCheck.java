@@ -26,7 +26,7 @@ public final class RouteCheck {
     private final Set<String> copies = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates a guard.
+     * Creates the check for one application.
      *
      * @param hasRelay whether this application publishes; otherwise it cannot know who does, and may only warn
      * @param listsStores whether it names its databases; a registration elsewhere is then left from a removed store

@@ -33,7 +33,7 @@ public final class TransactionTenant {
         this.registry = registry;
     }
 
-    /** That of the thread's transaction. */
+    /** Returns the instance of the thread's transaction, and creates it at the first call. */
     public static TransactionTenant of(TransactionSynchronizationRegistry registry) {
         if (registry.getResource(TransactionTenant.class) instanceof TransactionTenant known) {
             return known;

@@ -56,7 +56,7 @@ public final class Batch implements SharedTransaction, Synchronization {
     private BatchContext context = Optional::empty;
     private Optional<String> difference = Optional.empty();
 
-    /** Asks for the key of the current call; null until that has one. */
+    /** Queries whether the current call's inbox key still exists. It is null until the inbox has stored that key. */
     private @Nullable Predicate<CallerSql> key;
 
     private boolean callCommitted;
@@ -85,7 +85,7 @@ public final class Batch implements SharedTransaction, Synchronization {
         return Optional.ofNullable(CURRENT.get()).filter(Batch::isCurrent);
     }
 
-    /** Makes the calls in the thread's transaction. Marks that for rollback itself, since Payara would commit after an {@code Error}. */
+    /** Makes the calls in the thread's transaction. Marks the transaction for rollback itself, since Payara would commit after an {@code Error}. */
     boolean run(Predicate<SharedTransaction> calls) {
         try {
             registry.putResource(Batch.class, this);
@@ -145,7 +145,7 @@ public final class Batch implements SharedTransaction, Synchronization {
         context.difference().ifPresent(this::noteDifference);
     }
 
-    /** For the inbox's statements; 0 for none. */
+    /** The timeout of the inbox's statements, or 0 for none. */
     public int lockTimeoutSeconds() {
         return lockTimeoutSeconds;
     }
@@ -257,8 +257,8 @@ public final class Batch implements SharedTransaction, Synchronization {
     }
 
     /**
-     * Follows the application's synchronizations before the commit. After it, servers use either order, so this or the batch
-     * itself precedes them.
+     * Checks that no synchronization of the application has ended the database transaction, and so runs after them.
+     * After the commit, servers call synchronizations in either order, so this class and the batch both record the outcome.
      */
     private final class LastStep implements Synchronization {
 

@@ -22,7 +22,7 @@ final class BatchConnection {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    /** @param connection the driver's, since a pool's handle may refuse other threads, and Hibernate closes it after each statement */
+    /** @param connection the driver's connection, since a pool's handle may refuse other threads, and Hibernate closes it after each statement */
     private record Marked(Dialect dialect, TransactionMark mark, Connection connection) {}
 
     private final EntityManager em;
@@ -49,13 +49,13 @@ final class BatchConnection {
         return ask(this::isMarkLost);
     }
 
-    /** The same during the commit, when the provider may not lend its connection. */
+    /** Checks the mark during the commit, when the provider may not lend its connection. */
     boolean isMarkLost(CallerSql sql) {
         Marked known = marked;
         return known != null && !known.mark().remains(sql);
     }
 
-    /** Goes past JPA, which would mark the transaction for rollback after an expected SQL error. */
+    /** Runs a query on the connection itself, because JPA would mark the transaction for rollback after an expected SQL error. */
     boolean ask(Predicate<CallerSql> question) {
         return use(handle -> question.test(new TransactionSql.ByConnection(handle)));
     }

@@ -12,14 +12,14 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 
 /**
- * Whose inbox takes an event.
+ * The store and tenant whose inbox records an event.
  *
- * @param schema that of the current tenant's store
+ * @param schema the tables of the current tenant's store
  * @param tenant the name that keeps the event's keys apart from those of other tenants; empty if they need none
  */
 public record Recipient(Schema schema, Optional<String> tenant) {
 
-    /** A store that is unlisted or has unfit tables is like one that is down: no fault of the event, which must not be skipped. */
+    /** A store that is unlisted or has unfit tables counts as an outage, so that the event is retried and never skipped. */
     public static Recipient current(CurrentStore stores, String consumer) {
         try {
             CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");

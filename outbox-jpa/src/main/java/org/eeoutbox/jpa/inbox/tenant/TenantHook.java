@@ -38,7 +38,7 @@ public class TenantHook {
     /** For CDI. */
     protected TenantHook() {}
 
-    /** Has the transactions that a step begins prepared too. */
+    /** Runs a step as a consumer, so that the hook is also called for the transactions that the step begins. */
     public static <T extends @Nullable Object, E extends Exception> T consuming(TenantCall.Work<T, E> step) throws E {
         return with(CONSUMING, step);
     }
@@ -50,7 +50,7 @@ public class TenantHook {
         }
     }
 
-    /** Prepares the thread's transaction unless it has been. */
+    /** Calls the hook for the thread's transaction, unless it has been called already. */
     public void prepare() {
         if (stores.tenants().isPresent() && isActive() && prepared().isEmpty()) {
             current().ifPresent(this::callHook);

@@ -40,7 +40,7 @@ public class CallsWithoutInbox {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    /** A method's entry; empty once it is known to use another data source too. */
+    /** The dialect of each method that gets a savepoint. It is empty once the method is known to use another data source too. */
     private final Map<Method, Optional<Dialect>> marked = new ConcurrentHashMap<>();
 
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -101,7 +101,7 @@ public class CallsWithoutInbox {
 
     /**
      * A refusal has neither a database's error code nor the state of a lost connection. Pools wrap their own exception, and the
-     * outbox's guard on Payara reports an invalid transaction state.
+     * outbox's write filter on Payara reports an invalid transaction state.
      */
     private static boolean mayBeRefusedEnlistment(Exception failure) {
         return Causes.of(failure)

@@ -89,7 +89,7 @@ public final class CommitProof implements Synchronization {
     @Override
     public void afterCompletion(int status) {}
 
-    /** Returns whether the database of the trace has answered, so that its statement can be saved. */
+    /** Throws if a driver reports an aborted transaction. Returns whether the trace's database was asked, so that no query is needed. */
     private boolean askDrivers() {
         List<Connection> connections;
         try {

@@ -58,7 +58,7 @@ public class ThreadTransaction {
         }
     }
 
-    /** Rolls back a transaction that a call has left, and returns whether there was one. Also resets the timeout. */
+    /** Rolls back a transaction that a call has left open, and returns whether there was one. Also resets the timeout. */
     public boolean reset() {
         boolean left = exists();
         try {
@@ -73,7 +73,7 @@ public class ThreadTransaction {
             }
             user.setTransactionTimeout(0);
         } catch (SystemException | RuntimeException e) {
-            // A transaction that stays fails each later call on this thread, so nothing is lost.
+            // A transaction that stays open fails each later call on this thread, so nothing is lost.
             LOG.log(System.Logger.Level.DEBUG, "Cannot reset the transaction of a consumer's thread.", e);
         }
         return left;

@@ -49,7 +49,7 @@ public class TransactionWatch implements Serializable {
         try {
             hook.prepare(); // An interceptor of the application may have begun the transaction.
             AbortPolicy policy =
-                    outcome.abortPolicy().orElse(null); // A batch has none, and the inbox proves its commit.
+                    outcome.abortPolicy().orElse(null); // A batch has no policy, and the inbox proves its commit.
             Object result = policy == null ? call.proceed() : calls.call(call.getMethod(), policy, call::proceed);
             failed = result instanceof CompletionStage<?> stage
                     && stage.toCompletableFuture().isCompletedExceptionally();
@@ -58,7 +58,7 @@ public class TransactionWatch implements Serializable {
             failed = true; // Payara would commit.
             throw e;
         } catch (Exception e) {
-            // Any other is left to the method's own rollback rules.
+            // Any other exception is left to the method's own rollback rules.
             failed = e instanceof AbortedTransactionException || outcome.rollsBack(e);
             throw e;
         } finally {

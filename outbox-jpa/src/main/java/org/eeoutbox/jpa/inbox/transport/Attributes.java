@@ -23,12 +23,12 @@ public final class Attributes {
 
     private Attributes() {}
 
-    /** Whether values of a class can have attributes. */
+    /** Whether instances of a class can carry CloudEvents attributes. */
     public static boolean areIn(Class<?> type) {
         return isAuthoritative(type) || GENERIC.reads(type);
     }
 
-    /** False for what merely looks like headers, and may be a message's body. */
+    /** Whether the type is known to hold headers. A map only looks like headers, and may be a message's body. */
     public static boolean isAuthoritative(Class<?> type) {
         return type == ReceivedEvent.class
                 || EventMetadata.class.isAssignableFrom(type)
@@ -41,7 +41,7 @@ public final class Attributes {
                 key -> TRANSPORTS.stream().filter(reader -> reader.reads(key)).findFirst());
     }
 
-    /** The event that a value describes; empty if it does not. */
+    /** Reads the event's identity from a carrier; empty if the carrier has no id. */
     public static Optional<ReceivedEvent> read(Object carrier) {
         if (carrier instanceof ReceivedEvent event) {
             return Optional.of(event);

@@ -48,7 +48,7 @@ public final class Carriers {
         return Attributes.transport(carrier.getClass()).flatMap(reader -> reader.structured(carrier));
     }
 
-    /** What the transport says comes first, so that neither a body nor another header can override it. */
+    /** Identifies the event. The transport's attributes come first, so that neither a body nor another header can override them. */
     public Optional<ReceivedEvent> event() {
         return structured()
                 .flatMap(event -> ReceivedEvent.ofCloudEvent(event.attributes()::get))

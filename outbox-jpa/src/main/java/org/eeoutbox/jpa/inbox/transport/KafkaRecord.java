@@ -6,19 +6,19 @@ import static org.eeoutbox.internal.reflect.Reflection.tryCall;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
-import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 
 /** A record of a server's Kafka connector. Uses Kafka's classes by name. */
 record KafkaRecord(Object record) {
 
     RecordMetadata metadata() {
-        Place place = new Place(
+        Coordinates coordinates = new Coordinates(
                 String.valueOf(tryCall(record, "topic")),
                 number("partition").intValue(),
                 number("offset").longValue(),
                 number("timestamp").longValue());
-        return RecordMetadata.ofKafka(place, tryCall(record, "key"), headers());
+        return RecordMetadata.ofKafka(coordinates, tryCall(record, "key"), headers());
     }
 
     private Number number(String accessor) {

@@ -31,7 +31,7 @@ final class PayaraConnection implements Synchronization {
     private final PayaraObject transaction;
     private final Connection physical;
     private final String refusal;
-    private final WriteFilter guard;
+    private final WriteFilter filter;
     private final Deque<Undo> changes = new ArrayDeque<>();
 
     private interface Undo {
@@ -49,7 +49,7 @@ final class PayaraConnection implements Synchronization {
         this.managed = handle.get("getResource");
         this.physical = (Connection) requireNonNull(managed.read(PHYSICAL));
         this.refusal = refusal(handle.get("getName").target());
-        this.guard = new WriteFilter(physical, refusal);
+        this.filter = new WriteFilter(physical, refusal);
     }
 
     private static String refusal(Object name) {
@@ -62,16 +62,16 @@ final class PayaraConnection implements Synchronization {
                 + ". The last two repeat the write if the event is retried.";
     }
 
-    /** Keeps it out of the transaction, as it is. */
+    /** Keeps the connection out of the transaction, so that its statements auto-commit. */
     synchronized void autoCommit() {
         keepOut();
     }
 
-    /** Keeps it out of the transaction, and refuses writes. */
+    /** Keeps the connection out of the transaction, and refuses writes. */
     synchronized void readOnly() throws SQLException {
         keepOut();
         watch();
-        guard.refuseWrites(true);
+        filter.refuseWrites(true);
         boolean wasReadOnly = physical.isReadOnly();
         boolean wasAutoCommit = physical.getAutoCommit();
         changes.push(() -> {
@@ -82,32 +82,32 @@ final class PayaraConnection implements Synchronization {
             physical.setAutoCommit(wasAutoCommit);
             physical.setReadOnly(wasReadOnly);
         });
-        guard.beginReadOnly();
+        filter.beginReadOnly();
     }
 
-    /** Passes its statements through the guard, also those of later {@code getConnection} calls that share it. */
+    /** Passes the connection's statements through the filter, also those of later {@code getConnection} calls that share it. */
     synchronized void watch() {
-        Connection guarded = guard.guarded();
+        Connection filtered = filter.filtered();
         Object caching = managed.read(CACHING);
         changes.push(() -> {
-            guard.refuseWrites(false);
+            filter.refuseWrites(false);
             managed.write(CACHING, caching);
             // A ConnectionPoolDataSource's connection is dropped after each transaction.
-            if (guarded.equals(managed.read(PHYSICAL))) {
+            if (filtered.equals(managed.read(PHYSICAL))) {
                 managed.write(PHYSICAL, physical);
             }
         });
-        // Cached statements would bypass the guard, or outlive it.
+        // Cached statements would bypass the filter, or outlive it.
         managed.write(CACHING, false);
-        managed.write(PHYSICAL, guarded);
-        handle.get("getUserConnection").call("associateConnection", guarded, managed.target());
+        managed.write(PHYSICAL, filtered);
+        handle.get("getUserConnection").call("associateConnection", filtered, managed.target());
     }
 
     /**
      * Takes a watched connection out of the transaction again, to make room for the outbox's. If the consumer still has it
      * open, its result sets stay valid and its writes are refused.
      *
-     * @throws OutboxConfigurationException if it has to stay
+     * @throws OutboxConfigurationException if the connection may have written, or is not the only one of its pool in a local transaction
      */
     synchronized void delist() {
         if (!handle.target().equals(transaction.call("getNonXAResource"))) {
@@ -115,7 +115,7 @@ final class PayaraConnection implements Synchronization {
         }
         Object pool = PayaraDataSources.poolOf(handle);
         boolean alone = transaction.call("getResources", pool) instanceof Collection<?> all && all.size() == 1;
-        if (guard.mayHaveWritten() || !alone || !transaction.is("isLocalTx")) {
+        if (filter.mayHaveWritten() || !alone || !transaction.is("isLocalTx")) {
             throw new OutboxConfigurationException(refusal);
         }
         PayaraObject local = managed.get("getLocalTransaction");
@@ -129,7 +129,7 @@ final class PayaraConnection implements Synchronization {
             restore();
         } else {
             keepOut();
-            guard.refuseWrites(true);
+            filter.refuseWrites(true);
         }
         pools.get("getPool", pool).call("transactionCompleted", transaction.target(), Status.STATUS_COMMITTED);
     }
@@ -164,7 +164,7 @@ final class PayaraConnection implements Synchronization {
         managed.call("addConnectionEventListener", restoring);
     }
 
-    /** If that fails, the pool discards the connection. */
+    /** Undoes all changes to the connection. If that fails, the pool discards the connection. */
     synchronized void restore() {
         while (!changes.isEmpty()) {
             try {

@@ -53,7 +53,7 @@ public class PayaraEnlistment implements Serializable {
      * Has new connections join the thread's transaction, or one that a nested {@code @Transactional} method begins. The
      * caller must use the outbox's data source before any other.
      *
-     * @return ends that; run it on this thread before the transaction completes
+     * @return an action that stops the enlistment; run it on this thread before the transaction completes
      */
     public static Runnable enter() {
         return enter(Stream::empty);
@@ -103,7 +103,7 @@ public class PayaraEnlistment implements Serializable {
         }
     }
 
-    /** The same for the other type that begins a transaction. */
+    /** The interceptor for {@code REQUIRES_NEW}, which also begins a transaction. */
     @Transactional(Transactional.TxType.REQUIRES_NEW)
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_BEFORE + 201)
@@ -142,7 +142,7 @@ public class PayaraEnlistment implements Serializable {
             }
         }
 
-        /** Returns the invocation if it has changed. Without one, the pools ask the transaction manager. */
+        /** Sets the thread's transaction on its invocation, and returns the invocation if that was a change. Without an invocation, the pools ask the transaction manager. */
         @Nullable
         Object attach() {
             try {
@@ -161,7 +161,7 @@ public class PayaraEnlistment implements Serializable {
             }
         }
 
-        /** Returns what ends it. */
+        /** Lets {@link PayaraDataSources} see each connection before it is enlisted. Returns an action that stops this. */
         Runnable intercept(Supplier<Stream<DataSource>> stores) {
             try {
                 if (current.invoke(invocations) != null) {

@@ -54,7 +54,7 @@ public class PayaraExtension implements Extension {
         }
     }
 
-    /** Not right after the start: this also closes connections that the application's own observers have kept. */
+    /** Waits for the shutdown, because releasing the component also closes connections that the application's own observers have kept. */
     void releaseComponent(@Observes BeforeShutdown event) {
         Runnable found = release;
         if (found != null) {
@@ -78,7 +78,7 @@ public class PayaraExtension implements Extension {
         }
     }
 
-    /** Looks everything up now. After a failed start of the web module, its class loader throws instead of loading. */
+    /** Looks up the classes in advance. After a failed start of the web module, its class loader throws instead of loading. */
     private static Runnable releaseOf(Object component) throws ReflectiveOperationException {
         Class<?> transactions = Class.forName(TRANSACTIONS);
         Method destroyed = transactions.getMethod("componentDestroyed", Object.class);

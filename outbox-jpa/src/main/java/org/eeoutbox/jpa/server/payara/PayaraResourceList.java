@@ -36,7 +36,7 @@ final class PayaraResourceList extends AbstractList<Object> {
         // The server would keep a list that it creates now, and with it the application.
         List<Object> list = (List<Object>) manager.call("getExistingResourceList", instance, invocation.target());
         this.temporary = list == null;
-        // That of an enclosing transaction would decide a second time.
+        // Bypass the list of an enclosing transaction, which would handle each connection a second time.
         this.handles =
                 list instanceof PayaraResourceList outer ? outer.handles : list == null ? new ArrayList<>() : list;
     }

@@ -36,18 +36,18 @@ final class WriteFilter {
     private volatile boolean readOnly;
     private volatile boolean written;
 
-    /** Begins by only noting writes. */
+    /** Creates a filter that notes writes, and does not refuse them yet. */
     WriteFilter(Connection connection, String refusal) {
         this.connection = connection;
         this.refusal = refusal;
     }
 
     /** The connection to hand out. */
-    Connection guarded() {
-        return (Connection) guard(Connection.class, connection);
+    Connection filtered() {
+        return (Connection) filter(Connection.class, connection);
     }
 
-    /** A call of a procedure counts too. */
+    /** Whether a statement has written, locked rows or called a procedure. */
     boolean mayHaveWritten() {
         return written;
     }
@@ -64,7 +64,7 @@ final class WriteFilter {
     }
 
     @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
-    private Object guard(Class<?> type, Object target) {
+    private Object filter(Class<?> type, Object target) {
         return Proxy.newProxyInstance(
                 WriteFilter.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
                     if (method.getName().equals("equals")) {
@@ -72,7 +72,7 @@ final class WriteFilter {
                     }
                     Object result = invoke(target, method, arguments);
                     return result instanceof Statement && Statement.class.isAssignableFrom(method.getReturnType())
-                            ? guard(method.getReturnType(), result)
+                            ? filter(method.getReturnType(), result)
                             : result;
                 });
     }

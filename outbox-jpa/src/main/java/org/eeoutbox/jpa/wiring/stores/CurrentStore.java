@@ -13,7 +13,7 @@ import org.eeoutbox.spi.Tenants;
 public final class CurrentStore {
 
     /**
-     * For whom a thread works.
+     * The tenant and the store that a thread uses.
      *
      * @param tenant empty only if the application has no {@link Tenants} bean
      */

@@ -30,12 +30,12 @@ import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the list of the application's bean. No lock is held while that bean is called. Thread-safe. */
+/** The default store and the stores that the application's {@link Tenants} bean lists. No lock is held while that bean is called. Thread-safe. */
 public final class JdbcStores implements Stores {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
-    /** The relay reads the list more often. This is for nodes that have none. */
+    /** The maximum age of the list on a node without a relay. A relay reads the list more often. */
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
 
     private static final int MAX_UNLISTED = 100_000;
@@ -242,13 +242,13 @@ public final class JdbcStores implements Stores {
     }
 
     private @Nullable JdbcStore find(String name, boolean mustBeListed) {
-        // Read first: a name is in the list before it is in this set.
+        // Read everListed before stores, because apply() writes them in the opposite order.
         boolean isDefault = !mustBeListed && everRead && !everListed.contains(name);
         ListedStore listed = stores.get(name);
         return listed == null && isDefault ? defaultStore : listed;
     }
 
-    /** Tells one thread only. */
+    /** Returns true for only one of the threads that find the list expired. */
     private boolean isListOld() {
         long last = readAt.get();
         long now = host.nanoClock().getAsLong();

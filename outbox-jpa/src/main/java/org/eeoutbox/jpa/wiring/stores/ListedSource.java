@@ -38,7 +38,7 @@ final class ListedSource implements DataSource {
         current = newest;
     }
 
-    /** Its store is no longer listed. The last settlements and the count of what is left belong in the original database. */
+    /** Pins the data source to its first URL once its store is no longer listed, because the remaining events are in that database. */
     void stayAtFirstUrl() {
         staying = true;
         if (moved) {

@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.wiring.stores;
 
 import static java.util.stream.Collectors.toMap;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.Backlog;
 
@@ -50,14 +50,14 @@ final class ListedStore extends JdbcStore {
         checked = true;
     }
 
-    /** Before any table is created. */
+    /** Rejects another kind of database than the default store has, before any table is created. */
     private void requireSameDialect() {
         Optional<String> expected = defaultStore.schema().knownDialect().map(Dialect::name);
         if (expected.isEmpty()) {
             return;
         }
-        try (Connection connection = source.getConnection()) {
-            String found = Dialect.of(connection).name();
+        try {
+            String found = SqlRunner.withConnection(source, Dialect::of).name();
             if (!found.equals(expected.get())) {
                 throw new OutboxConfigurationException("The store '" + name() + "' is a " + found + " database, but the"
                         + " persistence unit's is " + expected.get() + ". List only databases of that kind in"

@@ -128,7 +128,7 @@ public class StoreBeans {
         return store.housekeeping();
     }
 
-    /** Asked for only where an external reader publishes. */
+    /** This bean is requested only if an external reader publishes the events. */
     @Produces
     @Singleton
     static ExternalReader externalReader(StoreSettings config, JdbcStore store) {

@@ -15,7 +15,7 @@ class WriteFilterTest {
     private final Connection driver = (Connection) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {Connection.class}, (self, method, arguments) -> null);
 
-    private final WriteFilter guard = new WriteFilter(driver, "No writes");
+    private final WriteFilter filter = new WriteFilter(driver, "No writes");
 
     @ParameterizedTest
     @ValueSource(
@@ -27,9 +27,9 @@ class WriteFilterTest {
                 "SET search_path = legacy"
             })
     void aReadPasses(String sql) throws SQLException {
-        guard.refuseWrites(true);
-        guard.guarded().prepareStatement(sql);
-        assertThat(guard.mayHaveWritten()).isFalse();
+        filter.refuseWrites(true);
+        filter.filtered().prepareStatement(sql);
+        assertThat(filter.mayHaveWritten()).isFalse();
     }
 
     @ParameterizedTest
@@ -46,18 +46,18 @@ class WriteFilterTest {
                 "SELECT a FROM t FOR NO KEY UPDATE"
             })
     void aWriteIsNotedOrRefused(String sql) throws SQLException {
-        guard.guarded().prepareStatement(sql);
-        assertThat(guard.mayHaveWritten()).isTrue();
+        filter.filtered().prepareStatement(sql);
+        assertThat(filter.mayHaveWritten()).isTrue();
 
-        guard.refuseWrites(true);
-        assertThatThrownBy(() -> guard.guarded().prepareStatement(sql)).hasMessage("No writes");
+        filter.refuseWrites(true);
+        assertThatThrownBy(() -> filter.filtered().prepareStatement(sql)).hasMessage("No writes");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{call p(?)}", "{? = call f()}", "EXEC p"})
     void aProcedureIsLeftToTheDatabase(String sql) throws SQLException {
-        guard.refuseWrites(true);
-        guard.guarded().prepareCall(sql);
-        assertThat(guard.mayHaveWritten()).isTrue();
+        filter.refuseWrites(true);
+        filter.filtered().prepareCall(sql);
+        assertThat(filter.mayHaveWritten()).isTrue();
     }
 }

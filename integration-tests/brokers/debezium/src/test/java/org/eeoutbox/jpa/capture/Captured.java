@@ -1,10 +1,10 @@
 package org.eeoutbox.jpa.capture;
 
-import org.eeoutbox.jpa.provider.TransactionSql;
 import java.sql.Connection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 
 /** Stores events by the code that runs at the end of an application's transaction; here, hence, in its package. */

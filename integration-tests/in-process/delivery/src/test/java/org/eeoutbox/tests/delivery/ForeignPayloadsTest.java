@@ -20,8 +20,8 @@ import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
-import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -310,6 +310,6 @@ public class ForeignPayloadsTest {
             all.add(new Header(headers[i], headers[i + 1].getBytes(UTF_8)));
         }
         return new Envelope(
-                RecordMetadata.ofKafka(new Place("shop", 0, offset++, 0), "key", all), value.getBytes(UTF_8));
+                RecordMetadata.ofKafka(new Coordinates("shop", 0, offset++, 0), "key", all), value.getBytes(UTF_8));
     }
 }

@@ -26,8 +26,8 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
-import org.eeoutbox.internal.consumer.RecordMetadata.Place;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -257,7 +257,7 @@ public class ForeignRecordsTest {
             all.add(new Header(headers[i], headers[i + 1].getBytes(UTF_8)));
         }
         return new Envelope(
-                RecordMetadata.ofKafka(new Place(topic, 2, offset++, 0), converted('"' + key + '"'), all),
+                RecordMetadata.ofKafka(new Coordinates(topic, 2, offset++, 0), converted('"' + key + '"'), all),
                 converted(item == null ? "null" : "\"{\\\"item\\\":\\\"" + item + "\\\"}\""));
     }
 
