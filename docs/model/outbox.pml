@@ -234,7 +234,7 @@ inline clearBlock(g)
 	blockState[g] = FREE; blockEvent[g] = 0; blockSeq[g] = 0; blockPrev[g] = 0
 }
 
-/* Transitions.unpark: rows keep their positions. */
+/* BlockedQueues.returnToPending: rows keep their positions. */
 inline unpark(g)
 {
 	for (k : 0 .. MOST - 1) {
@@ -260,7 +260,7 @@ inline park(r)
 	}
 }
 
-/* LateAnswers.hasLeft: what is waiting now is what was sent then. During a claim it always is. */
+/* LateSettlement.isAckCurrent: what is waiting now is what was sent then. During a claim it always is. */
 #define HAS_LEFT(e) \
 	(IN_WAITING(e) && (place[e] == REPLAY) == ((ME.replays & BIT(e)) != 0) \
 		&& (place[e] != REPLAY || attempts[e] == ME.tried[e]))
@@ -347,7 +347,7 @@ inline settleFailed(r, e)
 	fi
 }
 
-/* Transitions.settle, one transaction. Parks first. */
+/* Transitions.settle, one transaction. Moves the events of blocked aggregates first. */
 inline apply(r)
 {
 	if :: mutant != PARK_LAST -> park(r) :: else fi;
@@ -401,7 +401,7 @@ inline tidy(r)
 	if :: j == 0 && ME.phase == LATE -> ME.phase = IDLE :: else fi
 }
 
-/* JdbcOutboxStore.claim: the lock, due rows, outbox_blocked, the first rows of outbox_event in the order of position.
+/* Claims.claim: the lock, due rows, outbox_blocked, the first rows of outbox_event in the order of position.
    Only writers' commits and settlements of rows in outbox_event, which is read last, can come in between. */
 inline claim(r, due, limit)
 {

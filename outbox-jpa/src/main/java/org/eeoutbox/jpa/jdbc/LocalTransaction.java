@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import javax.sql.DataSource;
 
 /** A local transaction on a pooled connection, which goes back to its pool as it came. Not thread-safe. */
 public final class LocalTransaction {
@@ -15,12 +14,6 @@ public final class LocalTransaction {
     public LocalTransaction(Sql sql) {
         this.sql = sql;
         this.connection = sql.connection();
-    }
-
-    /** Short for {@link SqlRunner#commit}. */
-    public static <T> T run(DataSource pool, SqlContext context, Duration idleTimeout, Sql.Work<T> work)
-            throws SQLException {
-        return new SqlRunner(pool, () -> context, idleTimeout).commit(work);
     }
 
     /** Runs and commits work, and closes the connection. */

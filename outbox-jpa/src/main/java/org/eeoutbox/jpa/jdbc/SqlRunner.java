@@ -42,10 +42,6 @@ public record SqlRunner(DataSource pool, Supplier<SqlContext> context, Duration 
         }
     }
 
-    public SqlRunner withIdleTimeout(Duration timeout) {
-        return new SqlRunner(pool, context, timeout);
-    }
-
     /** Runs work without beginning a transaction, which saves the round trips of one. */
     public <T> T read(Sql.Work<T> work) throws SQLException {
         SqlContext tables = context.get();

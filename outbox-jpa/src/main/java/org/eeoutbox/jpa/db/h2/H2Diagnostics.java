@@ -29,7 +29,9 @@ public final class H2Diagnostics implements Diagnostics {
     public List<Finding> transactions(Sql sql, Duration age) throws SQLException {
         return sql.list(
                 row -> Diagnostics.longTransaction(
-                        row.getString(1), row.getLong(2), "CALL ABORT_SESSION(" + row.getInt(1) + ");"),
+                        row.getString("session_id"),
+                        row.getLong("age"),
+                        "CALL ABORT_SESSION(" + row.getInt("session_id") + ");"),
                 """
                 SELECT * FROM (SELECT session_id,
                   DATEDIFF(SECOND, COALESCE(sleep_since, executing_statement_start), CURRENT_TIMESTAMP) AS age

@@ -79,9 +79,9 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         List<Finding> findings = new ArrayList<>(
                 sql.list(
                         row -> Diagnostics.notDurable(
-                                row.getString(1) + " is off",
-                                "Set " + row.getString(1) + " = on. The current value comes from: " + row.getString(2)
-                                        + "."),
+                                row.getString("name") + " is off",
+                                "Set " + row.getString("name") + " = on. The current value comes from: "
+                                        + row.getString("source") + "."),
                         "SELECT name, source FROM pg_settings WHERE name IN ('fsync', 'synchronous_commit') AND setting = 'off'"));
         findings.addAll(sql.list(
                 row -> Diagnostics.notDurable(

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
@@ -92,13 +93,13 @@ public final class Session {
     /** Locks a scheduled event, which is in no shard yet; {@code false} if it has been released or cancelled. */
     public boolean lockScheduled(UUID id) throws SQLException {
         String row = "outbox_waiting WHERE id = ? AND shard = " + ScheduledEvents.SHARD;
-        return dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, id);
+        return dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), SqlRunner.IDLE_TIMEOUT, row, id);
     }
 
     /** Keeps other operators away from a channel until the transaction ends. Relays wait only to release scheduled events. */
     public void lockAgainstOperators(String channel) throws SQLException {
         String row = "outbox_channel WHERE channel = ?";
-        dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), Transitions.IDLE_TIMEOUT, row, channel);
+        dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), SqlRunner.IDLE_TIMEOUT, row, channel);
     }
 
     /** When a due event will be sent, for a message. */

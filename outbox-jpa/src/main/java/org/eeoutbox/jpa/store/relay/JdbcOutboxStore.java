@@ -117,7 +117,7 @@ public final class JdbcOutboxStore implements OutboxStore {
             for (String channel : new TreeSet<>(channels)) {
                 ShardNumbers.register(sql, channel, shards);
             }
-            return null;
+            return true;
         });
         opened.registered(channels);
         inspect(backlog -> {

@@ -106,9 +106,13 @@ public final class BlockedQueues {
                 .where(behind(key, position))
                 .append(" ORDER BY position" + dialect.limitParameter(), rows);
         Sql.Mapper<Entry> mapper = row -> {
-            long sequence = row.getLong(3);
-            long previous = row.getObject(4) == null ? Sequences.predecessor(sequence) : row.getLong(4);
-            return new Entry(dialect.uuid(row, 1), row.getLong(2), sequence, previous, row.getLong(5));
+            long sequence = row.getLong("sequence");
+            long previous = row.getLong("previous_sequence");
+            if (row.wasNull()) {
+                previous = Sequences.predecessor(sequence);
+            }
+            long bytes = row.getLong(5);
+            return new Entry(sql.uuid(row, "id"), row.getLong("position"), sequence, previous, bytes);
         };
         return sql.list(mapper, query);
     }

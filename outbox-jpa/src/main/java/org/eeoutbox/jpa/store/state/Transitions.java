@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transitions {
 
-    public static final Duration IDLE_TIMEOUT = SqlRunner.IDLE_TIMEOUT;
-
     private static final String PENDING = "outbox_event";
     private static final String WAITING = "outbox_waiting";
     private static final String QUARANTINE = "outbox_quarantine";
@@ -100,7 +98,11 @@ public final class Transitions {
     /** Waits for the shard's lock; {@code false} if there is no such shard. */
     public boolean lock() throws SQLException {
         return dialect.lock(
-                sql, IDLE_TIMEOUT, "outbox_shard WHERE channel = ? AND shard = ?", shard.channel(), shard.shard());
+                sql,
+                SqlRunner.IDLE_TIMEOUT,
+                "outbox_shard WHERE channel = ? AND shard = ?",
+                shard.channel(),
+                shard.shard());
     }
 
     /** The shard's version, which changes with its blocked aggregates and with {@link #announceRepair}. */
@@ -311,7 +313,7 @@ public final class Transitions {
         BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);
         // A queue that has just grown has stale statistics, and must still be read by its index.
-        dialect.prepareSettlement(sql, IDLE_TIMEOUT);
+        dialect.prepareSettlement(sql, SqlRunner.IDLE_TIMEOUT);
         return queues.resume(key, blocked);
     }
 
