@@ -1,18 +1,88 @@
 package org.eeoutbox.jpa;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.sql.PreparedStatement;
+import java.util.List;
+import java.util.Set;
 import org.eeoutbox.jpa.jdbc.Sql;
 
 @AnalyzeClasses(packages = "org.eeoutbox.jpa", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
+
+    private static final String ROOT = "org.eeoutbox.jpa";
+
+    /** A package may use only those before it. docs/architecture.md describes them in the same order. */
+    private static final List<String> ORDER = List.of(
+            "",
+            ".jdbc",
+            ".schema",
+            ".dialect",
+            ".dialect.innodb",
+            ".store",
+            ".store.state",
+            ".store.copies",
+            ".store.backlog",
+            ".store.relay",
+            ".retention",
+            ".db.h2",
+            ".db.mariadb",
+            ".db.mysql",
+            ".db.postgresql",
+            ".operations.tables",
+            ".operations.audit",
+            ".operations.view",
+            ".operations.change",
+            ".operations.erase",
+            ".operations",
+            ".payload",
+            ".guard",
+            ".wiring",
+            ".wiring.stores",
+            ".provider",
+            ".server.liberty",
+            ".server.payara",
+            ".server.wildfly",
+            ".server",
+            ".capture.metadata",
+            ".capture.tenant",
+            ".capture",
+            ".inbox.transport",
+            ".inbox.tenant",
+            ".inbox.transaction",
+            ".inbox.batch",
+            ".inbox");
+
+    @ArchTest
+    static void everyPackageHasItsPlaceInTheOrder(JavaClasses classes) {
+        Set<String> packages = classes.stream()
+                .map(type -> type.getPackageName().substring(ROOT.length()))
+                .collect(toSet());
+
+        assertThat(packages).containsExactlyInAnyOrderElementsOf(ORDER);
+    }
+
+    @ArchTest
+    static void packagesUseOnlyEarlierOnes(JavaClasses classes) {
+        List<String> packages = ORDER.stream().map(name -> ROOT + name).toList();
+        for (int i = 1; i < packages.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(packages.subList(0, i).toArray(String[]::new))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(packages.get(i))
+                    .check(classes);
+        }
+    }
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
@@ -21,14 +91,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule viewsChangesAndErasuresDoNotKnowEachOther =
             slices().matching("..jpa.operations.(view|change|erase)..").should().notDependOnEachOther();
-
-    @ArchTest
-    static final ArchRule theOperationsTablesAndAuditKnowNoOperation = noClasses()
-            .that()
-            .resideInAnyPackage("..operations.tables", "..operations.audit")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("..operations.view", "..operations.change", "..operations.erase");
 
     @ArchTest
     static final ArchRule sharedCodeKnowsNoDatabase = noClasses()
@@ -57,28 +119,4 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .areAssignableTo(PreparedStatement.class);
-
-    @ArchTest
-    static final ArchRule theApplicationSideIsUsedOnlyFromAbove = layeredArchitecture()
-            .consideringAllDependencies()
-            .layer("inbox")
-            .definedBy("..jpa.inbox..")
-            .layer("capture")
-            .definedBy("..jpa.capture..")
-            .layer("server")
-            .definedBy("..jpa.server..")
-            .layer("provider")
-            .definedBy("..jpa.provider..")
-            .layer("stores")
-            .definedBy("..jpa.wiring.stores..")
-            .whereLayer("inbox")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("capture")
-            .mayOnlyBeAccessedByLayers("inbox")
-            .whereLayer("server")
-            .mayOnlyBeAccessedByLayers("inbox")
-            .whereLayer("provider")
-            .mayOnlyBeAccessedByLayers("inbox", "capture")
-            .whereLayer("stores")
-            .mayOnlyBeAccessedByLayers("inbox", "capture", "server");
 }
