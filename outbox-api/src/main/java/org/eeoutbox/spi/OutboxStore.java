@@ -172,6 +172,16 @@ public interface OutboxStore {
         default Claimed withStackTrace(String stackTrace) {
             return this;
         }
+
+        /**
+         * Names the consumer that the store may keep with the error, if the result is settled as {@link Failed}.
+         *
+         * @param consumer the name of the consumer that has failed
+         * @return the same event; by default this object, without the name
+         */
+        default Claimed withFailedConsumer(String consumer) {
+            return this;
+        }
     }
 
     /**

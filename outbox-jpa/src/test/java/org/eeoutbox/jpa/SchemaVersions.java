@@ -40,6 +40,8 @@ public final class SchemaVersions {
             for (String column : List.of("done", "event_type", "event_sequence")) {
                 sql.execute("ALTER TABLE outbox_audit DROP COLUMN " + column);
             }
+            sql.execute("ALTER TABLE outbox_waiting DROP COLUMN failed_consumer");
+            sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN failed_consumer");
             sql.execute("DELETE FROM outbox_schema WHERE version = 7");
         }
     }

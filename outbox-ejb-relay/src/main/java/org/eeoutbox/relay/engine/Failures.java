@@ -85,12 +85,13 @@ final class Failures {
     /** Stores what local consumers have decided. If a classifier blames the event for an outage, the relay's attempts apply. */
     Failed decided(Claimed claimed, Decided nack, boolean hopeless) {
         String error = nack.receiver() + ": " + FailureText.withRootCause(nack.cause());
+        Claimed named = nack.consumer().map(claimed::withFailedConsumer).orElse(claimed);
         if (nack.kind() == Decided.Kind.WAIT) {
-            return new Failed(claimed, false, Failed.RETRY_AFTER, error, nack.retryAfter(), true);
+            return new Failed(named, false, Failed.RETRY_AFTER, error, nack.retryAfter(), true);
         }
         Optional<Duration> retryAfter = nack.kind() == Decided.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();
         return new Failed(
-                traced(claimed, nack.cause()),
+                traced(named, nack.cause()),
                 true,
                 kind(nack.cause()),
                 error,

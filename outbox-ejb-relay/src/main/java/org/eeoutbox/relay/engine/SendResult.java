@@ -32,8 +32,15 @@ public sealed interface SendResult {
      *
      * @param receiver what has failed; it is stored in front of the error
      * @param retryAfter empty if the row is to be quarantined
+     * @param consumer whose failure it is; empty if it is that of the event as a whole
      */
-    record Decided(Kind kind, String receiver, Throwable cause, Optional<Duration> retryAfter) implements SendResult {
+    record Decided(
+            Kind kind, String receiver, Throwable cause, Optional<Duration> retryAfter, Optional<String> consumer)
+            implements SendResult {
+
+        public Decided(Kind kind, String receiver, Throwable cause, Optional<Duration> retryAfter) {
+            this(kind, receiver, cause, retryAfter, Optional.empty());
+        }
 
         /** What the failure means for the row. */
         public enum Kind {
@@ -55,7 +62,7 @@ public sealed interface SendResult {
 
         /** The same decision, with a delay that is longer by some time. */
         public Decided delayedBy(Duration time) {
-            return new Decided(kind, receiver, cause, retryAfter.map(time::plus));
+            return new Decided(kind, receiver, cause, retryAfter.map(time::plus), consumer);
         }
     }
 

@@ -25,7 +25,7 @@ import org.eeoutbox.jpa.operations.erase.EventEraser;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.store.state.StackTraces;
+import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
@@ -106,7 +106,7 @@ public class GuardedOperations implements OutboxOperations {
         return access().read(
                         VIEWER,
                         "read the stack trace of event " + id,
-                        session -> new StackTraces(session.sql()).of(id));
+                        session -> new DiagnosisColumns(session.sql()).stackTrace(id));
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class EventTable {
      * @param block what stands before it in its aggregate; {@code null} if nothing does
      * @param ahead whether it was claimed ahead of its turn, far from the head of its shard
      * @param after the event that precedes it in its aggregate and its claim; {@code null} if none does
-     * @param stackTrace of the failure that is being settled; {@code null} if it has none
+     * @param diagnosis of the failure that is being settled
      * @param queues what its statement has read about parked copies; {@code null} if nothing
      */
     public record Row(
@@ -47,7 +47,7 @@ public final class EventTable {
             Block block,
             boolean ahead,
             UUID after,
-            String stackTrace,
+            Diagnosis diagnosis,
             ClaimedQueues queues)
             implements Claimed, ClaimedQueues {
 
@@ -93,7 +93,7 @@ public final class EventTable {
         /** The same event after a move; without a reason, to outbox_event. */
         public Row withReason(String other) {
             return new Row(
-                    event, aggregate, attempts, fault, other, availableAt, block, ahead, after, stackTrace, queues);
+                    event, aggregate, attempts, fault, other, availableAt, block, ahead, after, diagnosis, queues);
         }
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
@@ -109,12 +109,12 @@ public final class EventTable {
                             event.shard(),
                             event.position());
             return new Row(
-                    named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, stackTrace, queues);
+                    named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, diagnosis, queues);
         }
 
         public Row asAhead() {
             return new Row(
-                    event, aggregate, attempts, fault, reason, availableAt, block, true, after, stackTrace, queues);
+                    event, aggregate, attempts, fault, reason, availableAt, block, true, after, diagnosis, queues);
         }
 
         public Row following(UUID predecessor) {
@@ -128,18 +128,27 @@ public final class EventTable {
                     block,
                     ahead,
                     predecessor,
-                    stackTrace,
+                    diagnosis,
                     queues);
         }
 
         @Override
         public Row withStackTrace(String trace) {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, trace, queues);
+            return with(new Diagnosis(trace, diagnosis.consumer()));
+        }
+
+        @Override
+        public Row withFailedConsumer(String consumer) {
+            return with(new Diagnosis(diagnosis.stackTrace(), consumer));
+        }
+
+        public Row with(Diagnosis other) {
+            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, other, queues);
         }
 
         public Row with(ClaimedQueues read) {
             return new Row(
-                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, stackTrace, read);
+                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, diagnosis, read);
         }
 
         @Override

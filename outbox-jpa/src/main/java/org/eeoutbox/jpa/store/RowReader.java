@@ -91,7 +91,7 @@ public final class RowReader implements Sql.Mapper<Row> {
                 null,
                 false,
                 null,
-                null,
+                Diagnosis.NONE,
                 null);
     }
 

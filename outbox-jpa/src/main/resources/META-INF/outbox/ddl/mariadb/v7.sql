@@ -5,4 +5,9 @@
 -- They are null in the rows of earlier releases, which have these facts only as sentences in the detail.
 ALTER TABLE outbox_audit ADD COLUMN done boolean, ADD COLUMN event_type varchar(255), ADD COLUMN event_sequence bigint;
 
+-- The consumer whose error this is, if it is one consumer's. These come late, because relays wait for their locks.
+ALTER TABLE outbox_waiting ADD COLUMN failed_consumer varchar(255);
+
+ALTER TABLE outbox_quarantine ADD COLUMN failed_consumer varchar(255);
+
 INSERT INTO outbox_schema (version) VALUES (7);

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -218,6 +219,33 @@ abstract class AggregateViewContract {
         assertThat(inspection.aggregate(ORDER, 1).actions())
                 .extracting(AuditEntry::action)
                 .containsExactly("skip");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, Invoices.send", "7, billing"})
+    void theFailedConsumerStaysWithItsError(int version, String listed) {
+        open(version);
+        UUID id = fire("42");
+        for (Optional<Duration> retryAfter : List.of(Optional.of(Duration.ZERO), Optional.of(Duration.ofHours(1)))) {
+            settle(
+                    "orders",
+                    claimed -> new Outcome(
+                            List.of(),
+                            List.of(new Failed(
+                                    claimed.get(0).withFailedConsumer("billing").withStackTrace("at Invoices"),
+                                    true,
+                                    "Broken",
+                                    "Invoices.send: No price",
+                                    retryAfter,
+                                    true))));
+            assertThat(summaries()).containsExactly("WAITING " + listed + "=WAITING");
+        }
+
+        operations.skip(new AggregateKey("orders", "order", "42"), id, WHY);
+        assertThat(summaries()).containsExactly("SKIPPED " + listed + "=SKIPPED");
+        operations.republish(id, WHY);
+        assertThat(summaries()).containsExactly("WAITING " + listed + "=WAITING");
+        assertThat(operations.stackTrace(id)).contains("at Invoices");
     }
 
     @Test

@@ -58,9 +58,11 @@ public abstract class Delivery implements Affinity {
 
     private Action combined(long now) {
         Tables needed = store();
+        Stream<Action> ofConsumers =
+                entries.stream().flatMap(each -> each.pending(now).map(action -> action.of(each.consumer())).stream());
         return Rules.combine(
                 whole.source(),
-                all().flatMap(each -> each.pending(now).stream()).toList(),
+                Stream.concat(whole.pending(now).stream(), ofConsumers).toList(),
                 row == null || needed == null || needed.is(row.store()));
     }
 

@@ -12,8 +12,9 @@ import org.eeoutbox.relay.engine.SendResult.Decided;
  * @param delay the time until the next call, if there is one
  * @param attempts how many the consumer has used, including this call if it counts
  * @param failure the reason; empty if nothing has failed
+ * @param consumer whose action it is; empty for the event as a whole
  */
-public record Action(Type type, Duration delay, int attempts, Optional<Failure> failure) {
+public record Action(Type type, Duration delay, int attempts, Optional<Failure> failure, Optional<String> consumer) {
 
     /** For an event with which all consumers are done. */
     public static final Action DELIVERED = new Action(Type.ACK, Duration.ZERO, 0, Optional.empty());
@@ -46,8 +47,17 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
         NACK
     }
 
+    public Action(Type type, Duration delay, int attempts, Optional<Failure> failure) {
+        this(type, delay, attempts, failure, Optional.empty());
+    }
+
     Action with(Type other, Duration otherDelay) {
-        return new Action(other, otherDelay, attempts, failure);
+        return new Action(other, otherDelay, attempts, failure, consumer);
+    }
+
+    /** The same action as that of one consumer. */
+    public Action of(String name) {
+        return new Action(type, delay, attempts, failure, Optional.of(name));
     }
 
     /** What the relay stores for a row. A postponement is carried out in memory instead. */
@@ -62,7 +72,8 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
                     default -> Decided.Kind.ATTEMPT;
                 };
         Failure reason = failure.orElseThrow();
-        return new Decided(kind, reason.where(), reason.cause(), givesUp() ? Optional.empty() : Optional.of(delay));
+        return new Decided(
+                kind, reason.where(), reason.cause(), givesUp() ? Optional.empty() : Optional.of(delay), consumer);
     }
 
     public boolean is(Type other) {

@@ -89,7 +89,8 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                 WAIT,
                 OTHER_STORE,
                 outage.attempts(),
-                Optional.of(new Failure(Verdict.Kind.WAIT, failure.where(), failure.cause(), OTHER_STORE)));
+                Optional.of(new Failure(Verdict.Kind.WAIT, failure.where(), failure.cause(), OTHER_STORE)),
+                outage.consumer());
     }
 
     Rules withoutParking() {

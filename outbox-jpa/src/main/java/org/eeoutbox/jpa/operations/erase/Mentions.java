@@ -20,7 +20,7 @@ import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.store.state.StackTraces;
+import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +92,7 @@ final class Mentions {
     }
 
     private Source errorsOf(StateTable table, boolean traces) {
-        List<String> columns = traces ? List.of("error", StackTraces.COLUMN) : List.of("error");
+        List<String> columns = traces ? List.of("error", DiagnosisColumns.STACK_TRACE) : List.of("error");
         return new Source(
                 table.tableName() + ".error", table.tableName(), columns, Fragment.of(OF_OTHERS, id, plainId));
     }
@@ -110,8 +110,9 @@ final class Mentions {
     private Map<String, Long> visit(boolean redact) {
         Map<String, Long> counts = new TreeMap<>();
         Source audit = operator.run("find mentions of the aggregate", session -> audit(session.sql()));
-        boolean traces =
-                operator.run("find mentions of the aggregate", session -> new StackTraces(session.sql()).areKept());
+        boolean traces = operator.run(
+                "find mentions of the aggregate",
+                session -> new DiagnosisColumns(session.sql()).existing().contains(DiagnosisColumns.STACK_TRACE));
         for (Source source :
                 List.of(errorsOf(StateTable.WAITING, traces), errorsOf(StateTable.QUARANTINED, traces), audit)) {
             List<Row> page = List.of();
@@ -172,7 +173,7 @@ final class Mentions {
         if (column.equals("aggregateid")) {
             return misspelt ? ERASED : text;
         }
-        if (column.equals(StackTraces.COLUMN)) {
+        if (column.equals(DiagnosisColumns.STACK_TRACE)) {
             // Only frames begin with a tab, and the numbers in them are lines of code.
             return Stream.of(text.split("\n", -1))
                     .map(line -> line.startsWith("\t") ? line : redaction.apply(line, about))

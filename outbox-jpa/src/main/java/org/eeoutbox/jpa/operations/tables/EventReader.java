@@ -43,9 +43,10 @@ public record EventReader(Sql sql) {
 
     /**
      * Lists the newest rows with their links. The block comes from the same statement, or an event that has just been
-     * unblocked would seem to be skipped.
+     * unblocked would seem to be skipped. {@code withConsumer} says whether the tables record which consumer has failed.
      */
-    public List<LinkedRow> linked(StateTable table, Fragment condition, int newest) throws SQLException {
+    public List<LinkedRow> linked(StateTable table, Fragment condition, int newest, boolean withConsumer)
+            throws SQLException {
         boolean live = table != StateTable.PUBLISHED;
         String links = ", CASE WHEN " + Copies.MAY_BE_COPY + " THEN e.headers END AS copy_headers";
         if (live) {
@@ -54,6 +55,11 @@ public record EventReader(Sql sql) {
                     + sql.syntax().literal(true);
             links += ", (SELECT b.event_id" + block + ") AS held_at, (SELECT b.sequence" + block + ") AS held_sequence";
         }
+        if (withConsumer) {
+            // A row that is reserved for a call still names the consumer of its last failure.
+            links += ", CASE WHEN e.error_kind <> '" + Failed.RUNNING
+                    + "' THEN e.failed_consumer END AS failed_consumer";
+        }
         return sql.list(
                 row -> {
                     boolean blocked = live && row.getObject("held_at") != null;
@@ -61,7 +67,8 @@ public record EventReader(Sql sql) {
                             map(table, row).info(),
                             Headers.fromDamagedColumn(row.getString("copy_headers")),
                             blocked ? Optional.of(sql.uuid(row, "held_at")) : Optional.empty(),
-                            blocked ? row.getLong("held_sequence") : 0);
+                            blocked ? row.getLong("held_sequence") : 0,
+                            Optional.ofNullable(withConsumer ? row.getString("failed_consumer") : null));
                 },
                 select(table, WHOLE_ERROR, links).where(condition).append(tail("e.position DESC", newest)));
     }

@@ -23,8 +23,14 @@ import org.eeoutbox.operations.EventState;
  * @param headers those of a copy, which say what it is a copy of; none for other events. They must not reach a viewer
  * @param heldAt the event that blocked its aggregate when the row was read
  * @param heldSequence that event's sequence
+ * @param failedConsumer whose error the row has, from schema version 7
  */
-public record LinkedRow(EventInfo info, Map<String, String> headers, Optional<UUID> heldAt, long heldSequence) {
+public record LinkedRow(
+        EventInfo info,
+        Map<String, String> headers,
+        Optional<UUID> heldAt,
+        long heldSequence,
+        Optional<String> failedConsumer) {
 
     public UUID id() {
         return info.id();

@@ -189,10 +189,14 @@ final class EventDescriber {
     }
 
     /**
-     * Without parking, a local event's row has one error for all consumers. It names a method, and no table maps that to a
-     * consumer. So the method is listed itself, unless only one consumer can be meant, or only one has its class's name.
+     * Without parking, a local event's row has one error for all consumers. A row without that consumer's name has only its
+     * method, in the error. So the method is listed itself, unless only one consumer can be meant, or only one has its class's name.
      */
     private Optional<String> failedConsumer(EventFacts event, Set<String> listed) {
+        Optional<String> recorded = event.own().flatMap(LinkedRow::failedConsumer);
+        if (recorded.isPresent()) {
+            return recorded;
+        }
         String error = event.own()
                 .flatMap(row -> row.info().failure())
                 .map(EventInfo.Failure::error)

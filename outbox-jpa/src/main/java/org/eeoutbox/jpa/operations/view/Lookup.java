@@ -19,6 +19,7 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 
 /**
  * One read-only transaction that looks events up by their indexes, and does without the tables that its database user may not
@@ -104,7 +105,8 @@ final class Lookup {
     }
 
     List<LinkedRow> events(StateTable table, Fragment condition, int newest) throws SQLException {
-        return read(table.tableName(), () -> session.events().linked(table, condition, newest));
+        boolean withConsumer = table.hasFailures() && session.hasVersion(DiagnosisColumns.CONSUMER_VERSION);
+        return read(table.tableName(), () -> session.events().linked(table, condition, newest, withConsumer));
     }
 
     List<AuditRecord> audit(Fragment condition, int newest) throws SQLException {

@@ -166,12 +166,12 @@ final class LateSettlement {
     private Outcome validate(Outcome outcome) throws SQLException {
         readCurrentRows(outcome);
         List<Claimed> published = outcome.published().stream()
-                .map(this::relocated)
+                .<Claimed>map(this::relocated)
                 .filter(this::isAckCurrent)
                 .toList();
         List<Failed> failed = outcome.failed().stream()
                 .map(f -> new Failed(
-                        relocated(f.claimed()).withStackTrace(((Row) f.claimed()).stackTrace()),
+                        relocated(f.claimed()).with(((Row) f.claimed()).diagnosis()),
                         f.counts(),
                         f.kind(),
                         f.error(),
@@ -205,7 +205,7 @@ final class LateSettlement {
      * Finds an event that the end of its claim has moved. It may have been reserved for a call. If it was sent from a long queue,
      * it may have become the head of that queue, or have returned to outbox_event.
      */
-    private Claimed relocated(Claimed claimed) {
+    private Row relocated(Claimed claimed) {
         Row then = (Row) claimed;
         Row now = waiting.get(then.event().id());
         if (now != null

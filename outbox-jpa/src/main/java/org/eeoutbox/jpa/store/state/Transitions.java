@@ -46,7 +46,6 @@ public final class Transitions {
     private static final String QUARANTINE = "outbox_quarantine";
     private static final String ALL = EventColumns.ALL;
     private static final String INTO_WAITING = intoWaiting("");
-    private static final String TRACE = ", " + StackTraces.COLUMN;
 
     /** A request that is done needs no protection from earlier releases, whose archives could not read its format. */
     private static final String OF_FINISHED_COPY =
@@ -75,7 +74,7 @@ public final class Transitions {
     private final ShardId shard;
     private final BlockedTable blocked;
     private final BlockedQueues queues;
-    private final StackTraces traces;
+    private final DiagnosisColumns diagnoses;
 
     /** They resume at the end of a settlement, when their acked and failed events have left the queue. */
     private final Set<BlockedAggregates.Key> unblocked = new LinkedHashSet<>();
@@ -86,12 +85,12 @@ public final class Transitions {
         this.shard = shard;
         this.blocked = new BlockedTable(sql, shard);
         this.queues = new BlockedQueues(sql, dialect, shard);
-        this.traces = new StackTraces(sql);
+        this.diagnoses = new DiagnosisColumns(sql);
     }
 
-    /** {@code trace} is {@link #TRACE} or empty. */
-    private static String intoWaiting(String trace) {
-        return "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error" + trace
+    /** {@code diagnosis} is the result of {@link #diagnosisColumns}, or empty. */
+    private static String intoWaiting(String diagnosis) {
+        return "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error" + diagnosis
                 + ") SELECT ";
     }
 
@@ -204,20 +203,20 @@ public final class Transitions {
                 Texts.storable(failed.kind(), MAX_KIND),
                 Texts.storable(failed.error(), MAX_ERROR)));
         // A reservation is part of a call that may succeed, and must not cost it another statement.
-        String trace = running ? "" : trace();
-        if (!trace.isEmpty()) {
-            failure.add(StackTraces.storable(row.stackTrace()));
+        String diagnosis = running ? "" : diagnosisColumns();
+        if (!running) {
+            failure.addAll(diagnoses.values(row.diagnosis()));
         }
         String values = ", " + Sql.repeat("?", failure.size());
         if (failed.retryAfter().isEmpty()) {
-            return quarantine(table(row), id, Fragment.of(columns(row) + values, failure.toArray()), trace);
+            return quarantine(table(row), id, Fragment.of(columns(row) + values, failure.toArray()), diagnosis);
         }
         long delay = failed.retryAfter().get().toMillis();
         String reason = row.isReplay() ? Waiting.REPLAY : running ? Waiting.RUNNING : Waiting.RETRY;
         failure.addAll(0, List.of(reason, delay));
         if (row.isWaiting()) {
             String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
-                    + ", attempts = ?, error_kind = ?, error = ?" + (trace.isEmpty() ? "" : trace + " = ?")
+                    + ", attempts = ?, error_kind = ?, error = ?" + (running ? "" : diagnoses.each(", %s = ?"))
                     + " WHERE id = ?";
             failure.add(id);
             boolean found = sql.update(update, failure.toArray()) > 0;
@@ -226,18 +225,18 @@ public final class Transitions {
             }
             return found;
         }
-        String insert = intoWaiting(trace) + columns(row) + ", ?, " + dialect.later() + values;
+        String insert = intoWaiting(diagnosis) + columns(row) + ", ?, " + dialect.later() + values;
         return move(PENDING, id, Fragment.of(insert, failure.toArray()), "");
     }
 
     /** What to append to a list of columns that ends with the error. */
-    private String trace() throws SQLException {
-        return traces.areKept() ? TRACE : "";
+    private String diagnosisColumns() throws SQLException {
+        return diagnoses.each(", %s");
     }
 
     /** A replayed copy of the event may be in quarantine already. */
-    private boolean quarantine(String from, UUID id, Fragment values, String trace) throws SQLException {
-        String insert = "INSERT INTO outbox_quarantine (" + ALL + ", attempts, error_kind, error" + trace
+    private boolean quarantine(String from, UUID id, Fragment values, String diagnosis) throws SQLException {
+        String insert = "INSERT INTO outbox_quarantine (" + ALL + ", attempts, error_kind, error" + diagnosis
                 + ", quarantined_at) SELECT ";
         return move(from, id, Fragment.of(insert).append(values).append(", CURRENT_TIMESTAMP"), notIn(QUARANTINE));
     }
@@ -278,7 +277,8 @@ public final class Transitions {
 
     /** Makes a quarantined event due now, for one of the reasons in {@link Waiting}. */
     public void requeue(UUID id, String reason) throws SQLException {
-        String insert = intoWaiting(trace()) + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error" + trace();
+        String insert = intoWaiting(diagnosisColumns()) + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error"
+                + diagnosisColumns();
         move(QUARANTINE, id, Fragment.of(insert, reason), "");
     }
 
@@ -303,13 +303,12 @@ public final class Transitions {
         String running = "'" + Failed.RUNNING + "'";
         String failure = ", attempts, COALESCE(NULLIF(error_kind, " + running + "), 'skipped'), CASE WHEN error_kind = "
                 + running + " THEN 'An operator skipped it during a call.' ELSE COALESCE(error, ?) END";
-        String trace =
-                traces.areKept() ? ", CASE WHEN error_kind <> " + running + " THEN " + StackTraces.COLUMN + " END" : "";
+        String diagnosis = diagnoses.each(", CASE WHEN error_kind <> " + running + " THEN %s END");
         quarantine(
                 WAITING,
                 id,
-                Fragment.of(ALL + failure + trace, "An operator skipped it before it was tried."),
-                trace());
+                Fragment.of(ALL + failure + diagnosis, "An operator skipped it before it was tried."),
+                diagnosisColumns());
         BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);
         // A queue that has just grown has stale statistics, and must still be read by its index.

@@ -200,6 +200,8 @@ class AggregateViewTest {
                         "PUBLISHED billing=PROCESSED stock=PROCESSED");
         assertThat(at("billing", tea).failure().orElseThrow().error()).contains("Rejected billing:tea");
         assertThat(at("stock", tea).failure()).isEmpty();
+        Effects.update("UPDATE outbox_quarantine SET error = 'Reworded'");
+        assertThat(at("billing", events().get(1)).failure()).isPresent();
         assertThat(events().get(0).blockedBy()).contains(UUID.fromString(tea.id()));
 
         operations.skip(tea.stored().orElseThrow().aggregate(), UUID.fromString(tea.id()), WHY);

@@ -1,0 +1,74 @@
+package org.eeoutbox.jpa.store.state;
+
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.Diagnosis;
+import org.eeoutbox.jpa.store.Texts;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.jspecify.annotations.Nullable;
+
+/** The columns for the {@link Diagnosis} of waiting and quarantined rows, for one transaction. Older tables lack them. */
+public final class DiagnosisColumns {
+
+    public static final String STACK_TRACE = "stack_trace";
+    public static final String CONSUMER = "failed_consumer";
+
+    /** The schema version that has added {@link #CONSUMER}. */
+    public static final int CONSUMER_VERSION = 7;
+
+    private static final int STACK_TRACE_VERSION = 6;
+    private static final int MAX_CONSUMER = 255;
+    private static final int MAX_LENGTH = 16_000;
+
+    private final Sql sql;
+    private @Nullable List<String> existing;
+
+    public DiagnosisColumns(Sql sql) {
+        this.sql = sql;
+    }
+
+    /** The columns that the tables have. Costs one statement, so ask only when something has failed. */
+    public List<String> existing() throws SQLException {
+        if (existing == null) {
+            int version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
+                    .orElseThrow();
+            if (version >= CONSUMER_VERSION) {
+                existing = List.of(STACK_TRACE, CONSUMER);
+            } else {
+                existing = version >= STACK_TRACE_VERSION ? List.of(STACK_TRACE) : List.of();
+            }
+        }
+        return existing;
+    }
+
+    /** Joins one copy of a template for each existing column, whose name replaces {@code %s}. */
+    String each(String template) throws SQLException {
+        return String.join(
+                "",
+                existing().stream()
+                        .map(column -> template.replace("%s", column))
+                        .toList());
+    }
+
+    /** The values for the existing columns. */
+    List<@Nullable String> values(Diagnosis diagnosis) throws SQLException {
+        return Arrays.asList(storable(diagnosis.stackTrace(), MAX_LENGTH), storable(diagnosis.consumer(), MAX_CONSUMER))
+                .subList(0, existing().size());
+    }
+
+    private static @Nullable String storable(@Nullable String text, int length) {
+        return text == null ? null : Texts.storable(text, length);
+    }
+
+    /** A row that is reserved for a call still has the trace of its last failure, but not that error. */
+    public Optional<String> stackTrace(UUID id) throws SQLException {
+        String select = "SELECT " + STACK_TRACE + " FROM ";
+        String where = " WHERE id = ? AND " + STACK_TRACE + " IS NOT NULL AND error_kind <> '" + Failed.RUNNING + "'";
+        String query = select + "outbox_quarantine" + where + " UNION ALL " + select + "outbox_waiting" + where;
+        return existing().contains(STACK_TRACE) ? sql.first(row -> row.getString(1), query, id, id) : Optional.empty();
+    }
+}
