@@ -656,7 +656,7 @@ end:
 	od
 }
 
-/* ---- operators: EventActions, AggregateActions, AggregateEraser --------------------------------------------------- */
+/* ---- operators: EventActions, AggregateActions, AggregateScope ---------------------------------------------------- */
 
 #define COPY(c) (place[c] != NO_COPY -> BIT(MESSAGE(c)) : 0)
 #define WAITING(c) (place[c] == QUEUED || place[c] == OUTSIDE -> BIT(EVENT(MESSAGE(c))) : 0)
