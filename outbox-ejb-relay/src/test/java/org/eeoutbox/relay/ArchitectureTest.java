@@ -4,12 +4,16 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.ArrayList;
+import java.util.List;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
@@ -19,35 +23,63 @@ import org.eeoutbox.spi.broker.BrokerBinding;
 @AnalyzeClasses(packages = "org.eeoutbox.relay", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+    /** From the top. A package may use those in the layers below it. */
+    private static final List<List<String>> LAYERS = List.of(
+            List.of("ejb"),
+            List.of("node"),
+            List.of("channel", "stores"),
+            List.of("health", "delivery"),
+            List.of("metrics", "tracing"),
+            List.of("consumer", "kafka", "amqp"),
+            List.of("engine", "messaging", "cdc", "smallrye"));
+
+    @ArchTest
+    static final ArchRule everyPackageUsesOnlyLowerLayers = layers();
+
+    private static ArchRule layers() {
+        LayeredArchitecture rule = layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .ensureAllClassesAreContainedInArchitecture()
+                .layer("log")
+                .definedBy("org.eeoutbox.relay")
+                .whereLayer("log")
+                .mayNotAccessAnyLayer();
+        List<String> below = new ArrayList<>(List.of("log"));
+        for (int i = LAYERS.size() - 1; i >= 0; i--) {
+            for (String name : LAYERS.get(i)) {
+                rule = rule.layer(name)
+                        .definedBy("org.eeoutbox.relay." + name + "..")
+                        .whereLayer(name)
+                        .mayOnlyAccessLayers(below.toArray(String[]::new));
+            }
+            below.addAll(LAYERS.get(i));
+        }
+        return rule;
+    }
+
     @ArchTest
     static final ArchRule theEngineIsPlainJava = noClasses()
             .that()
             .resideInAPackage("org.eeoutbox.relay.engine..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "jakarta..",
-                    "javax..",
-                    "org.eclipse.microprofile..",
-                    "org.apache.kafka..",
-                    "org.eeoutbox.relay.channel..",
-                    "org.eeoutbox.relay.ejb..");
+            .resideInAnyPackage("jakarta..", "javax..", "org.eclipse.microprofile..", "org.apache.kafka..");
 
     @ArchTest
-    static final ArchRule theChannelsKnowNoServer = noClasses()
+    static final ArchRule onlyTheEjbPackageKnowsTheServer = noClasses()
             .that()
-            .resideInAPackage("org.eeoutbox.relay.channel..")
+            .resideOutsideOfPackage("org.eeoutbox.relay.ejb..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.eeoutbox.relay.ejb..", "jakarta.ejb..", "io.smallrye..");
+            .resideInAnyPackage("jakarta.ejb..", "jakarta.enterprise.concurrent..");
 
     @ArchTest
-    static final ArchRule consumersKnowNoServerAndNoConnector = noClasses()
+    static final ArchRule theNodeKnowsNoImplementationOfMessaging = noClasses()
             .that()
-            .resideInAnyPackage("org.eeoutbox.relay.consumer..", "org.eeoutbox.relay.delivery..")
+            .resideInAnyPackage("..relay.node..", "..relay.channel..", "..relay.consumer..", "..relay.delivery..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.eeoutbox.relay.ejb..", "jakarta.ejb..", "io.smallrye..");
+            .resideInAPackage("io.smallrye..");
 
     @ArchTest
     static final ArchRule noPackageCycles =

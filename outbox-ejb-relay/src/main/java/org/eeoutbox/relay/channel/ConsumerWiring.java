@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.connector.Rebalances;
@@ -31,6 +32,7 @@ public final class ConsumerWiring {
     private final DeploymentFacts facts;
     private final ConsumerBeans consumers;
     private final DirectChannels direct;
+    private final boolean affectReadiness;
     private @Nullable ConsumerRegistry registry;
 
     ConsumerWiring(DeploymentPlan plan, DeploymentFacts facts, ConsumerBeans consumers, DirectChannels direct) {
@@ -38,6 +40,15 @@ public final class ConsumerWiring {
         this.facts = facts;
         this.consumers = consumers;
         this.direct = direct;
+        this.affectReadiness = new ConfigReader(facts.config())
+                .text(Setting.HEALTH_CHANNELS.key())
+                .filter("readiness"::equalsIgnoreCase)
+                .isPresent();
+    }
+
+    /** Whether an incoming channel that receives nothing makes the node unready. That also holds while the relay is off. */
+    public boolean affectReadiness() {
+        return affectReadiness;
     }
 
     /** All typed consumers. */

@@ -3,13 +3,13 @@ package org.eeoutbox.relay.ejb;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.util.concurrent.Executor;
-import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.relay.node.Host;
 
 /**
  * Threads of the container. Open Liberty keeps a connection for as long as the context in which it was taken lasts, even
  * if it was closed, and a thread's own context lasts as long as the thread. So each part of the work has one for itself.
  */
-final class ManagedThreads implements WorkerThreads {
+final class ManagedThreads implements Host {
 
     private final ManagedThreadFactory threads;
     private final ContextService contexts;

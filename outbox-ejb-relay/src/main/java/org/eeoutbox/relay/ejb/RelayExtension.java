@@ -52,7 +52,7 @@ public class RelayExtension implements Extension {
         Class<?> type = event.getBean().getBeanClass();
         if (event.getBean().getTypes().contains(Outbox.class)) {
             stores = true;
-        } else if (type.getName().equals(CommitSignal.class.getName())) {
+        } else if (type.getName().equals(RunningNode.class.getName())) {
             // The test kit leaves this package out, and runs the relay itself.
             outboxes.add(type.getClassLoader());
         } else if (event instanceof ProcessSessionBean

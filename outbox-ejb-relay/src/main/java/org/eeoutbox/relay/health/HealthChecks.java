@@ -4,7 +4,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import java.lang.annotation.Annotation;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -21,10 +23,15 @@ abstract class HealthChecks {
 
     private HealthChecks() {}
 
-    static void addTo(AfterBeanDiscovery discovery, RelayHealth health) {
-        add(discovery, Liveness.Literal.INSTANCE, "outbox-relay", health::live);
-        add(discovery, Readiness.Literal.INSTANCE, "outbox-tables", health::ready);
-        add(discovery, Readiness.Literal.INSTANCE, "outbox-channels", health::channels);
+    static void addTo(AfterBeanDiscovery discovery, Supplier<Optional<NodeStatus>> node) {
+        add(discovery, Liveness.Literal.INSTANCE, "outbox-relay", check(node, RelayHealth::live, true));
+        add(discovery, Readiness.Literal.INSTANCE, "outbox-tables", check(node, RelayHealth::ready, false));
+        add(discovery, Readiness.Literal.INSTANCE, "outbox-channels", check(node, RelayHealth::channels, true));
+    }
+
+    private static Supplier<Verdict> check(
+            Supplier<Optional<NodeStatus>> node, Function<NodeStatus, Verdict> rule, boolean upWhileStarting) {
+        return () -> node.get().map(rule).orElse(Verdict.of(upWhileStarting, "relay", "starting"));
     }
 
     private static void add(AfterBeanDiscovery discovery, Annotation kind, String name, Supplier<Verdict> check) {

@@ -3,6 +3,8 @@ package org.eeoutbox.relay.health;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Adds the checks where MicroProfile Health is there. Beans that the container finds by itself would be classes that it
@@ -10,23 +12,19 @@ import jakarta.enterprise.inject.spi.Extension;
  */
 public class HealthExtension implements Extension {
 
-    private final RelayHealth health = new RelayHealth();
+    private volatile Optional<Supplier<NodeStatus>> node = Optional.empty();
 
     /** For the container. */
     public HealthExtension() {}
 
-    /**
-     * What the checks pass on.
-     *
-     * @return the one of this application
-     */
-    public RelayHealth health() {
-        return health;
+    /** Connects the checks to a node's status. Until then they report that it is starting. */
+    public void report(Supplier<NodeStatus> status) {
+        node = Optional.of(status);
     }
 
     void checks(@Observes AfterBeanDiscovery discovery) {
         try {
-            HealthChecks.addTo(discovery, health);
+            HealthChecks.addTo(discovery, () -> node.map(Supplier::get));
         } catch (LinkageError absent) {
             // There is no MicroProfile Health, and so nobody who asks.
         }

@@ -3,103 +3,24 @@ package org.eeoutbox.relay.health;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 
-/** The health of this application's relay, whether it runs or not. Safe for use by several threads. */
-public final class RelayHealth {
+/** Derives the three health checks from a node's status. */
+final class RelayHealth {
 
     /** Keeps the response small when a database server with many stores fails. */
     private static final int MOST_NAMED_STORES = 20;
 
-    private volatile Supplier<List<StoreStatus>> stores = List::of;
-    private volatile BooleanSupplier storesAreKnown = () -> true;
-    private volatile Vitals vitals;
-    private volatile boolean off;
-    private volatile String log;
-    private volatile Supplier<List<SlowCall>> slowCalls = List::of;
-    private volatile Supplier<List<IncomingStatus>> receivers = List::of;
-    private volatile boolean receiversAffectReadiness;
-    private volatile List<IgnoredKey> ignoredSecurityKeys = List.of();
+    private RelayHealth() {}
 
-    RelayHealth() {}
-
-    /**
-     * The relay starts.
-     *
-     * @param running what is known of it; {@code null} if it is off
-     */
-    public void started(Vitals running) {
-        vitals = running;
-        off = running == null;
-    }
-
-    /**
-     * How the database's log is followed. That never makes a check DOWN: without it the relay looks at the tables.
-     *
-     * @param text for a person
-     */
-    public void log(String text) {
-        log = text;
-    }
-
-    /**
-     * Lists slow consumers in the details. They never make a check DOWN: another node would be slow too.
-     *
-     * @param calls the longest first
-     */
-    public void report(Supplier<List<SlowCall>> calls) {
-        slowCalls = calls;
-    }
-
-    /**
-     * Lists incoming channels in the details. One that only a restart can repair makes the liveness check DOWN.
-     *
-     * @param states whether each receives
-     * @param affectReadiness whether one that receives nothing makes the check of the channels DOWN
-     */
-    public void receivers(Supplier<List<IncomingStatus>> states, boolean affectReadiness) {
-        receiversAffectReadiness = affectReadiness;
-        receivers = states;
-    }
-
-    /**
-     * Names failing stores in the details. They never make a check DOWN: the other tenants need this node.
-     *
-     * @param statuses the listed stores
-     */
-    public void stores(Supplier<List<StoreStatus>> statuses) {
-        stores = statuses;
-    }
-
-    /**
-     * Makes the node unready until the application has listed its stores, since no tenant can fire before.
-     *
-     * @param known whether it has
-     */
-    public void storeList(BooleanSupplier known) {
-        storesAreKnown = known;
-    }
-
-    /**
-     * Names the security settings that have no effect in the details. They never make a check DOWN: every node has them.
-     *
-     * @param keys all keys that have no effect
-     */
-    public void ignored(List<IgnoredKey> keys) {
-        ignoredSecurityKeys = keys.stream()
-                .filter(key -> key.kind() == IgnoredKey.Kind.SECURITY)
-                .toList();
-    }
-
-    Verdict live() {
-        Verdict verdict = of(Vitals::live, true);
-        for (IncomingStatus status : receivers.get()) {
+    /** DOWN if the heartbeat has stalled, or if only a restart can repair an incoming channel. */
+    static Verdict live(NodeStatus node) {
+        Verdict verdict = ofRelay(node, Vitals::live);
+        for (IncomingStatus status : node.consumers().incoming()) {
             verdict = status.needsRestart() ? with(verdict, status, false) : verdict;
         }
         return verdict;
@@ -114,12 +35,13 @@ public final class RelayHealth {
         return new Verdict(verdict.up() && up, verdict.data()).with("incoming " + status.channel(), text);
     }
 
-    Verdict ready() {
-        Verdict ready = withStores(of(Vitals::ready, off), stores.get());
-        if (!storesAreKnown.getAsBoolean()) {
+    /** A failing listed store never makes it DOWN, since other tenants need this node. Nor does the WAL, since the relay polls. */
+    static Verdict ready(NodeStatus node) {
+        Verdict ready = withStores(ofRelay(node, Vitals::ready), node.stores().listed());
+        if (!node.stores().known()) {
             ready = new Verdict(false, ready.data()).with("stores", "unknown, since Tenants.stores() fails");
         }
-        return log == null ? ready : ready.with("log", log);
+        return node.wal().isPresent() ? ready.with("log", node.wal().get()) : ready;
     }
 
     /** Without their problems, since health endpoints rarely need a login. */
@@ -141,16 +63,20 @@ public final class RelayHealth {
         return verdict;
     }
 
-    Verdict channels() {
-        Verdict verdict = of(Vitals::channels, true);
-        for (IncomingStatus status : receivers.get()) {
-            boolean unready = receiversAffectReadiness && status.state().isFailing() && !status.awaitsTopic();
+    /** Ignored security settings and slow calls never make it DOWN, since every other node would have them too. */
+    static Verdict channels(NodeStatus node) {
+        Verdict verdict = ofRelay(node, Vitals::channels);
+        NodeStatus.Consumers consumers = node.consumers();
+        for (IncomingStatus status : consumers.incoming()) {
+            boolean unready = consumers.affectReadiness() && status.state().isFailing() && !status.awaitsTopic();
             verdict = with(verdict, status, !unready);
         }
-        for (IgnoredKey key : ignoredSecurityKeys) {
-            verdict = verdict.with("setting " + key.key(), "has no effect: " + key.advice());
+        for (IgnoredKey key : node.ignoredKeys()) {
+            if (key.kind() == IgnoredKey.Kind.SECURITY) {
+                verdict = verdict.with("setting " + key.key(), "has no effect: " + key.advice());
+            }
         }
-        for (SlowCall call : slowCalls.get()) {
+        for (SlowCall call : consumers.slowCalls()) {
             String subject = "consumer " + call.consumer();
             if (!verdict.data().containsKey(subject)) {
                 verdict = verdict.with(
@@ -162,8 +88,7 @@ public final class RelayHealth {
         return verdict;
     }
 
-    private Verdict of(Function<Vitals, Verdict> check, boolean upWithout) {
-        Vitals running = vitals;
-        return running != null ? check.apply(running) : Verdict.of(upWithout, "relay", off ? "off" : "starting");
+    private static Verdict ofRelay(NodeStatus node, Function<Vitals, Verdict> check) {
+        return node.relay().map(relay -> check.apply(relay.vitals())).orElse(Verdict.of(true, "relay", "off"));
     }
 }

@@ -13,14 +13,11 @@ final class Removal {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final ListedStore store;
-    private final Runnable forget;
     private final StoreRuntime runtime;
     private final AtomicBoolean reported = new AtomicBoolean();
     private volatile Chore chore = Chore.NONE;
 
-    /** {@code forget} runs once the relay has stopped. */
-    Removal(ListedStore store, Runnable forget, StoreRuntime runtime) {
-        this.forget = forget;
+    Removal(ListedStore store, StoreRuntime runtime) {
         this.store = store;
         this.runtime = runtime;
     }
@@ -46,8 +43,7 @@ final class Removal {
 
     private void remove() {
         try {
-            store.relay().ifPresent(relay -> relay.engine().stop(runtime.stopGrace()));
-            forget.run();
+            store.relay().ifPresent(relay -> relay.remove(store.store(), runtime.stopGrace()));
             Chore.stop(store.chores());
             store.relay()
                     .map(StoreRelay::unpublished)

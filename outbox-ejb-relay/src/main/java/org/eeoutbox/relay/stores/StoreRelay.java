@@ -30,11 +30,19 @@ import org.jspecify.annotations.Nullable;
 /** The relay of one store, with its own throttle, pool probe, backlog figures and channel states. Thread-safe. */
 public final class StoreRelay {
 
-    /** Where a relay reads and publishes. */
-    public record Endpoints(String store, OutboxStore outbox, Backlog backlog, Destinations destinations) {}
+    /** Where a relay reads and publishes, and the listeners that only this store has. */
+    public record Endpoints(
+            OutboxStore outbox, Destinations destinations, Figures figures, List<RelayListener> listeners) {}
 
     /** What health and metrics can read of a relay. */
-    public record Figures(String store, ChannelStates states, BacklogView backlog) {}
+    public record Figures(Backlog tables, BacklogView backlog, ChannelStates states) {
+
+        /** The figures of a store that has not been read yet. */
+        public static Figures of(Backlog tables, Set<String> channels, LongSupplier nanoClock) {
+            return new Figures(
+                    tables, new BacklogView(tables, channels, nanoClock), new ChannelStates(channels, nanoClock));
+        }
+    }
 
     /** Keeps the failure of a claim or settlement until the store works again. A read-only database fails no poll. */
     private static final class ClaimFailure implements RelayListener {
@@ -52,7 +60,7 @@ public final class StoreRelay {
     }
 
     private final Backlog tables;
-    private final boolean throttles;
+    private final StoreRelays parts;
     private final Set<String> channels;
     private final AdaptiveThrottle throttle;
     private final ChannelStates states;
@@ -64,15 +72,16 @@ public final class StoreRelay {
     private StoreRelay(Endpoints store, StoreRelays parts, Executor readings, Function<RelayRuntime, Relay> engine) {
         RelayRuntime shared = parts.runtime();
         LongSupplier clock = shared.nanoClock();
-        this.tables = store.backlog();
-        this.throttles = parts.throttles();
+        this.tables = store.figures().tables();
+        this.parts = parts;
         this.channels = parts.channels();
         this.throttle = new AdaptiveThrottle(clock);
-        this.states = new ChannelStates(channels, clock);
-        this.view = new BacklogView(tables, channels, clock);
+        this.states = store.figures().states();
+        this.view = store.figures().backlog();
         this.feedback = new BacklogFeedback(view, throttle, channels, states::isDead, readings);
         List<RelayListener> listeners = new ArrayList<>(List.of(states, claims));
-        listeners.addAll(parts.listeners().apply(new Figures(store.store(), states, view)));
+        listeners.addAll(store.listeners());
+        listeners.addAll(shared.listeners());
         PoolProbe pool = PoolProbe.of(store.outbox(), shared.threads(), clock);
         this.relay = engine.apply(new RelayRuntime(
                 shared.threads(),
@@ -94,13 +103,19 @@ public final class StoreRelay {
     }
 
     /** A listed store's relay, which has threads only on demand. Does not reach the database. */
-    StoreRelay sibling(Store store, StoreRelays parts, Runnable demand) {
-        Destinations destinations = parts.destinations().apply(store);
+    StoreRelay sibling(Store listed, Runnable demand) {
+        Endpoints store = parts.listed().apply(listed);
         return new StoreRelay(
-                new Endpoints(store.name(), store.outbox(), store.backlog(), destinations),
+                store,
                 parts,
                 Runnable::run,
-                runtime -> relay.sibling(store.outbox(), destinations, runtime, demand));
+                runtime -> relay.sibling(store.outbox(), store.destinations(), runtime, demand));
+    }
+
+    /** Stops the relay of a store that is no longer listed, and releases its destinations. */
+    void remove(Store listed, Duration grace) {
+        relay.stop(grace);
+        parts.forget().accept(listed);
     }
 
     Relay engine() {
@@ -120,7 +135,7 @@ public final class StoreRelay {
     }
 
     void committed(CapturedEvents captured) {
-        if (throttles) {
+        if (parts.throttles()) {
             captured.commitTime().ifPresent(time -> throttle.committed(time.toNanos(), captured.count()));
         }
         relay.wake(captured.shards());

@@ -52,45 +52,40 @@ public final class StoreRunner {
 
     private final boolean listsStores;
     private final StoreListing listing;
-    private final Optional<StoreRelays> relays;
-    private final Optional<StoreRelay> first;
     private final Consumer<Housekeeping> retention;
     private final StoreRuntime runtime;
     private final LogLimiter errors;
     private final Map<String, ListedStore> stores = new ConcurrentSkipListMap<>();
     private final List<Removal> removals = new CopyOnWriteArrayList<>();
     private final Semaphore bell = new Semaphore(0);
+    private volatile Optional<StoreRelay> first = Optional.empty();
     private volatile Chore supervisor = Chore.NONE;
     private volatile boolean stopping;
     private List<Store> served = List.of();
 
     /**
-     * Creates the default store's relay, and starts nothing yet.
+     * Starts nothing yet. Its figures can already be read.
      *
      * @param listing reads the list of stores, and may block; empty if the application cannot have one
-     * @param relays empty on a node that only stores events
      * @param retention what to do with a listed store's retention
      */
     public StoreRunner(
-            Optional<Supplier<List<Store>>> listing,
-            Optional<StoreRelays> relays,
-            Consumer<Housekeeping> retention,
-            StoreRuntime runtime) {
+            Optional<Supplier<List<Store>>> listing, Consumer<Housekeeping> retention, StoreRuntime runtime) {
         this.listsStores = listing.isPresent();
         this.listing = new StoreListing(listing.orElse(List::of), runtime);
-        this.relays = relays;
         this.retention = retention;
         this.runtime = runtime;
         this.errors = new LogLimiter(runtime.nanoClock());
-        this.first = relays.map(parts -> StoreRelay.first(parts, work -> Chore.start(runtime, work, () -> {})));
     }
 
     /**
      * Opens the default store. The list is read and its stores are checked in the background.
      *
+     * @param relays empty on a node that only stores events
      * @throws org.eeoutbox.OutboxConfigurationException if the default store's tables do not fit; nothing is started then
      */
-    public void start() {
+    public void start(Optional<StoreRelays> relays) {
+        first = relays.map(parts -> StoreRelay.first(parts, work -> Chore.start(runtime, work, () -> {})));
         first.ifPresent(relay -> relay.engine().start());
         if (listsStores) {
             supervisor = Chore.start(runtime, this::run, () -> {});
@@ -147,14 +142,13 @@ public final class StoreRunner {
         Map<String, Store> byName = listed.stream().collect(Collectors.toMap(Store::name, store -> store));
         stores.forEach((name, known) -> {
             if (!known.store().equals(byName.get(name))) {
-                removals.add(new Removal(
-                        known, () -> relays.ifPresent(parts -> parts.forget().accept(known.store())), runtime));
+                removals.add(new Removal(known, runtime));
                 stores.remove(name);
             }
         });
         for (Store store : listed) {
             if (!stores.containsKey(store.name())) {
-                Optional<StoreRelay> relay = first.map(own -> own.sibling(store, relays.orElseThrow(), bell::release));
+                Optional<StoreRelay> relay = first.map(own -> own.sibling(store, bell::release));
                 stores.put(store.name(), new ListedStore(store, relay, runtime));
                 RelayLog.STORE_ADDED.log(store.name());
             }
@@ -264,7 +258,7 @@ public final class StoreRunner {
     }
 
     /** Stops all relays within one grace period. */
-    public void stop() {
+    public void stop(Duration grace) {
         stopping = true;
         bell.release();
         Chore.stop(List.of(supervisor));
@@ -280,7 +274,7 @@ public final class StoreRunner {
             store.relay().ifPresent(relay -> engines.add(relay.engine()));
             chores.addAll(store.chores());
         }
-        Relay.stop(engines, runtime.stopGrace());
+        Relay.stop(engines, grace);
         Chore.stop(chores);
     }
 }

@@ -43,7 +43,7 @@ class RelayExtensionTest {
     @BeforeEach
     void anApplicationThatStoresEvents() {
         discover(ProcessBean.class, Outbox.class);
-        discover(ProcessBean.class, CommitSignal.class);
+        discover(ProcessBean.class, RunningNode.class);
     }
 
     @Test
@@ -66,7 +66,7 @@ class RelayExtensionTest {
 
     @Test
     void theRelayOfAnotherWarIsNotTakenForThat() throws ClassNotFoundException {
-        discover(ProcessBean.class, other.loadClass(CommitSignal.class.getName()));
+        discover(ProcessBean.class, other.loadClass(RunningNode.class.getName()));
         discover(ProcessSessionBean.class, other.loadClass(WarRelay.class.getName()));
 
         assertThat(errors()).singleElement().asString().contains("the server has not deployed it");

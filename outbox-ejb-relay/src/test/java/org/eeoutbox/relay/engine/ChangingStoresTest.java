@@ -122,7 +122,7 @@ class ChangingStoresTest extends StoresFixture {
         start();
         eventually().until(() -> all.stream().allMatch(store -> store.broker.open() == 1));
 
-        Thread stopping = new Thread(stores::stop);
+        Thread stopping = new Thread(() -> stores.stop(grace));
         stopping.start();
         eventually()
                 .until(() -> Arrays.stream(stopping.getStackTrace())

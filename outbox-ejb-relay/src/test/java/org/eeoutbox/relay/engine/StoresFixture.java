@@ -104,6 +104,14 @@ abstract class StoresFixture {
             this.name = name;
         }
 
+        StoreRelay.Endpoints endpoints(List<RelayListener> listeners) {
+            return new StoreRelay.Endpoints(
+                    rows,
+                    Destinations.all(publisher),
+                    StoreRelay.Figures.of(backlog(), Set.of(CHANNEL), now::get),
+                    listeners);
+        }
+
         void commit(String aggregate) {
             rows.append(SHARD, aggregate);
             wake();
@@ -195,7 +203,7 @@ abstract class StoresFixture {
     @AfterEach
     void stop() {
         testEnded.countDown();
-        stores.stop();
+        stores.stop(grace);
         LOGGER.removeHandler(log);
         LOGGER.setUseParentHandlers(true);
     }
@@ -217,11 +225,9 @@ abstract class StoresFixture {
                         config,
                         new RelayRuntime(
                                 this::thread, now::get, () -> 0.5, (event, cause) -> Trouble.CHANNEL, List.of()),
-                        new StoreRelay.Endpoints(
-                                first.name(), first.rows, first.backlog(), Destinations.all(first.publisher)),
-                        store -> Destinations.all(((Tables) store).publisher),
+                        first.endpoints(List.of()),
+                        store -> ((Tables) store).endpoints(List.of(events)),
                         forgotten::add,
-                        store -> store.store().equals(first.name()) ? List.of() : List.of(events),
                         true)),
                 Housekeeping::run);
     }
@@ -242,9 +248,9 @@ abstract class StoresFixture {
                 heartbeat,
                 Optional.empty(),
                 grace);
-        stores = new StoreRunner(Optional.of(() -> listing.get()), relays, retention, runtime);
+        stores = new StoreRunner(Optional.of(() -> listing.get()), retention, runtime);
         relaying = relays.isPresent();
-        stores.start();
+        stores.start(relays);
     }
 
     private Thread thread(Runnable work) {

@@ -16,16 +16,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RelayHealthTest {
 
+    private NodeStatus.Stores stores = new NodeStatus.Stores(true, List.of());
+    private NodeStatus.Consumers consumers = new NodeStatus.Consumers(List.of(), false, List.of(), List.of());
+    private List<IgnoredKey> ignored = List.of();
+
+    private NodeStatus status() {
+        return new NodeStatus(Optional.empty(), stores, consumers, Optional.empty(), ignored);
+    }
+
     @Test
     void failingStoresAreNamedAndKeepTheNodeReady() {
-        RelayHealth health = new RelayHealth();
-        health.started(null);
-        health.stores(() -> List.of(
-                new StoreStatus("acme", StoreStatus.State.UNAVAILABLE, Optional.of("details"), Map.of()),
-                new StoreStatus("globex", StoreStatus.State.MISCONFIGURED, Optional.of("details"), Map.of()),
-                new StoreStatus("initech", StoreStatus.State.AVAILABLE, Optional.empty(), Map.of())));
+        stores = new NodeStatus.Stores(
+                true,
+                List.of(
+                        new StoreStatus("acme", StoreStatus.State.UNAVAILABLE, Optional.of("details"), Map.of()),
+                        new StoreStatus("globex", StoreStatus.State.MISCONFIGURED, Optional.of("details"), Map.of()),
+                        new StoreStatus("initech", StoreStatus.State.AVAILABLE, Optional.empty(), Map.of())));
 
-        assertThat(health.ready())
+        assertThat(RelayHealth.ready(status()))
                 .isEqualTo(new Verdict(
                         true,
                         Map.of(
@@ -33,31 +41,27 @@ class RelayHealthTest {
                                 "stores", "1 of 3 available",
                                 "store acme", "unavailable",
                                 "store globex", "misconfigured")));
-        assertThat(health.live().up()).isTrue();
+        assertThat(RelayHealth.live(status()).up()).isTrue();
     }
 
     @Test
     void onlyIgnoredSecuritySettingsAreNamedAndTheCheckStaysUp() {
-        RelayHealth health = new RelayHealth();
-        health.started(null);
-        health.ignored(List.of(
+        ignored = List.of(
                 new IgnoredKey("a.group-id", IgnoredKey.Kind.SETTING, "advice"),
-                new IgnoredKey("a.security-protocol", IgnoredKey.Kind.SECURITY, "advice")));
+                new IgnoredKey("a.security-protocol", IgnoredKey.Kind.SECURITY, "advice"));
 
-        assertThat(health.channels())
+        assertThat(RelayHealth.channels(status()))
                 .isEqualTo(new Verdict(
                         true, Map.of("relay", "off", "setting a.security-protocol", "has no effect: advice")));
     }
 
     @Test
     void aNodeWithoutItsListOfStoresIsLiveButNotReady() {
-        RelayHealth health = new RelayHealth();
-        health.started(null);
-        health.storeList(() -> false);
+        stores = new NodeStatus.Stores(false, List.of());
 
-        assertThat(health.ready().up()).isFalse();
-        assertThat(health.ready().data()).containsEntry("stores", "unknown, since Tenants.stores() fails");
-        assertThat(health.live().up()).isTrue();
+        assertThat(RelayHealth.ready(status()).up()).isFalse();
+        assertThat(RelayHealth.ready(status()).data()).containsEntry("stores", "unknown, since Tenants.stores() fails");
+        assertThat(RelayHealth.live(status()).up()).isTrue();
     }
 
     @ParameterizedTest
@@ -74,16 +78,16 @@ class RelayHealthTest {
     })
     void anIncomingChannelIsShownWithoutARelay(
             State state, boolean needsRestart, boolean readiness, boolean live, boolean ready) {
-        RelayHealth health = new RelayHealth();
-        health.started(null);
         var since = Optional.of(Instant.parse("2030-01-02T03:04:05.678Z"));
-        health.receivers(
-                () -> List.of(new IncomingStatus("orders", state, since, "details", needsRestart, false, Map.of(), 0)),
-                readiness);
+        consumers = new NodeStatus.Consumers(
+                List.of(new IncomingStatus("orders", state, since, "details", needsRestart, false, Map.of(), 0)),
+                readiness,
+                List.of(),
+                List.of());
 
-        assertThat(health.live().up()).isEqualTo(live);
-        assertThat(health.channels().up()).isEqualTo(ready);
-        assertThat(health.channels().data())
+        assertThat(RelayHealth.live(status()).up()).isEqualTo(live);
+        assertThat(RelayHealth.channels(status()).up()).isEqualTo(ready);
+        assertThat(RelayHealth.channels(status()).data())
                 .containsEntry("incoming orders", state.text() + " since 2030-01-02T03:04:05Z: details");
     }
 }

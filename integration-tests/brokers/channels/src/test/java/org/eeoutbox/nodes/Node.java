@@ -12,8 +12,6 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.jpa.inbox.WithoutInbox;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.channel.ConsumerWiring;
-import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.testing.internal.RelayContainer;
 
 /** An application in Weld SE with one typed consumer, on the channel "steps". Several can run in one JVM. */
@@ -33,7 +31,7 @@ final class Node implements AutoCloseable {
     }
 
     private final SeContainer container;
-    private final DeliveryEngine engine;
+    private final org.eeoutbox.relay.node.Node node;
 
     /** Only the first node applies the settings; the others share them. */
     Node(boolean first, Map<String, String> settings, BiConsumer<Node, Step> work, Class<?>... moreBeans) {
@@ -41,10 +39,9 @@ final class Node implements AutoCloseable {
                 .toArray(Class<?>[]::new);
         container = first ? RelayContainer.start(settings, beans) : RelayContainer.startAnother(beans);
         container.select(Consumer.class).get().work = step -> work.accept(this, step);
-        ConsumerWiring wiring = container.select(ChannelExtension.class).get().consumers();
-        engine = wiring.engine(container, Thread::new).orElseThrow();
-        wiring.subscribe(engine, container);
-        engine.start();
+        node = org.eeoutbox.relay.node.Node.start(
+                container.select(ChannelExtension.class).get(), container, Thread::new);
+        node.startConsumers();
     }
 
     <T> T bean(Class<T> type) {
@@ -56,7 +53,7 @@ final class Node implements AutoCloseable {
     }
 
     List<StalledConsumer> stalls() {
-        return engine.stalledConsumers();
+        return node.status().consumers().blocked();
     }
 
     /** Stops the consumers and then the connector, as an undeployment does. */
@@ -68,7 +65,8 @@ final class Node implements AutoCloseable {
     /** The action runs once the stop has begun. */
     void close(Duration grace, Runnable meanwhile) {
         if (container.isRunning()) {
-            engine.stop(grace, meanwhile);
+            node.delivery().orElseThrow().stop(grace, meanwhile);
+            node.stop(Duration.ZERO);
             container.close();
         }
     }

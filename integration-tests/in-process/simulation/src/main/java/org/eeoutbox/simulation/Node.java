@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,8 +27,11 @@ import org.eeoutbox.simulation.oracle.Step;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a node: its engines, its threads and its link to the database. Thread-safe. */
+/** One life of a node: its threads and its link to the database. Thread-safe. */
 final class Node {
+
+    /** The relay's clock runs so much faster, so that a call of a tenth of a second outlasts its claim. */
+    private static final int SPEED = 10;
 
     private static final ThreadLocal<@Nullable Node> CURRENT = new ThreadLocal<>();
 
@@ -35,7 +39,7 @@ final class Node {
     private final String name;
     private final World world;
     private final Application application;
-    private final Engines engines;
+    private volatile org.eeoutbox.relay.node.@Nullable Node running;
     private final Step life;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final Map<UUID, Step> lastSends = new ConcurrentHashMap<>();
@@ -47,8 +51,6 @@ final class Node {
         this.world = world;
         this.application = world.site().application(world.settings(), consumers);
         life = world.history().step(Step.Kind.NODE).on(name).with(consumers).begin();
-        engines = application.call(
-                () -> Engines.of(application.beans(), world.site().source(), this::newThread, this::recording));
     }
 
     static Node current() {
@@ -56,11 +58,13 @@ final class Node {
     }
 
     void start(Broker broker) {
-        engines.relay().start();
+        var node =
+                new SimulatedHost(application, world.site().source(), this::newThread, this::recording, SPEED).start();
+        running = node;
         if (!world.settings().local()) {
-            engines.delivery().subscribe(Settings.CHANNEL, broker.join(name));
+            node.delivery().orElseThrow().subscribe(Settings.CHANNEL, broker.join(name));
         }
-        engines.delivery().start();
+        node.startConsumers();
         newThread(this::pollWhenAsked).start();
     }
 
@@ -125,7 +129,7 @@ final class Node {
         while (!stopped) {
             polls.acquireUninterruptibly();
             polls.drainPermits();
-            engines.relay().heartbeat();
+            requireNonNull(running).tick();
         }
     }
 
@@ -140,7 +144,7 @@ final class Node {
         life.end(runIsOver ? Step.Result.OK : Step.Result.FAILED);
         stopped = true;
         poll();
-        engines.delivery().stop(grace, () -> engines.relay().stop(grace));
+        Optional.ofNullable(running).ifPresent(node -> node.stop(grace));
     }
 
     /** Where its threads are, for a run that does not end. */

@@ -27,11 +27,13 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Database;
 import org.eeoutbox.simulation.host.Databases;
 import org.eeoutbox.simulation.host.Proxies;
+import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -52,7 +54,7 @@ class RoundTripsIT {
 
     private Database database;
     private Application application;
-    private Engines engines;
+    private org.eeoutbox.relay.node.Node node;
 
     @Outboxed(aggregate = "order", type = "order.placed", channel = "orders")
     public record Placed(@AggregateId String order, String name) {}
@@ -145,10 +147,8 @@ class RoundTripsIT {
                         "outbox.attempts.max-delay", "1h",
                         "outbox.consumer.orders.on-failure", onFailure),
                 List.of(Placed.class, Shop.class));
-        engines = application.call(
-                () -> Engines.of(application.beans(), database.source(), this::newThread, UnaryOperator.identity(), 1));
-        engines.delivery().start();
-        engines.relay().start();
+        node = new SimulatedHost(application, database.source(), this::newThread, UnaryOperator.identity(), 1).start();
+        node.startConsumers();
     }
 
     private Thread newThread(Runnable task) {
@@ -160,11 +160,12 @@ class RoundTripsIT {
 
     @AfterEach
     void undeploy() {
-        Duration grace = Duration.ofSeconds(1);
-        engines.delivery().stop(grace, () -> engines.relay().stop(grace));
+        node.stop(Duration.ofSeconds(1));
         application.close();
         database.close();
     }
+
+    private record Commit(Set<ShardId> shards, List<Captured> events) implements CapturedEvents {}
 
     /** Commits events of one aggregate, waits until they are settled, and returns the round trips up to the first effect. */
     private List<String> deliver(Placed... events) throws SQLException {
@@ -177,7 +178,8 @@ class RoundTripsIT {
         CALLS.begin();
         shards.stream()
                 .findFirst()
-                .ifPresent(shard -> engines.relay().wake(Set.of(new ShardId("orders", Integer.parseInt(shard)))));
+                .ifPresent(shard -> node.committed(new CommittedEvents(
+                        new Commit(Set.of(new ShardId("orders", Integer.parseInt(shard))), List.of()))));
         eventually(() -> strings(pending).isEmpty());
         return CALLS.recorded();
     }

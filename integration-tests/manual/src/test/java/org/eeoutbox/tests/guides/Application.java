@@ -131,7 +131,7 @@ final class Application implements AutoCloseable {
     }
 
     /** From now on events are delivered in the background, and this class's assertions wait for their condition. */
-    Node startNode() throws ReflectiveOperationException {
+    Node startNode() {
         node = new Node(beans());
         return node;
     }

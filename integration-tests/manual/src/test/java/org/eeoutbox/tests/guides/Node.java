@@ -3,8 +3,6 @@ package org.eeoutbox.tests.guides;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.enterprise.inject.Instance;
-import java.lang.reflect.Constructor;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,22 +14,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.engine.Relay;
-import org.eeoutbox.relay.engine.RelayListener;
-import org.eeoutbox.relay.engine.RelayRuntime;
-import org.eeoutbox.relay.engine.WorkerThreads;
-import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.relay.node.Host;
 import org.reactivestreams.FlowAdapters;
 
 /**
- * The relay and the delivery engine in the background, wired as on a server. It has what the kit's {@code relay()} leaves out:
+ * The node of a server, in the background. It has what the kit's {@code relay()} leaves out:
  * delays, timeouts, batches, the relay's log, and Kafka records that are no CloudEvents.
  */
 final class Node {
@@ -41,37 +33,29 @@ final class Node {
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, SubmissionPublisher<Message<?>>> connectors = new HashMap<>();
-    private final DeliveryEngine engine;
-    private final Relay relay;
+    private final org.eeoutbox.relay.node.Node node;
     private final Future<?> heartbeat;
     private long offset;
 
-    Node(Instance<Object> beans) throws ReflectiveOperationException {
-        ChannelExtension channels = beans.select(ChannelExtension.class).get();
+    Node(Instance<Object> beans) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        WorkerThreads threads = task -> {
-            Thread thread = new Thread(task);
-            thread.setDaemon(true);
-            thread.setContextClassLoader(loader);
-            return thread;
-        };
-        engine = channels.consumers().engine(beans, threads).orElseThrow();
-        relay = new Relay(
-                beans.select(OutboxStore.class).get(),
-                engine.destinations(channels.destinations(beans)),
-                channels.channels(),
-                channels.settings().orElseThrow().relay(),
-                new RelayRuntime(threads, System::nanoTime, Math::random, channels.classifier(beans), List.of(log())));
-        relay.start();
-        engine.start();
-        heartbeat = timer.scheduleWithFixedDelay(relay::heartbeat, 0, 20, TimeUnit.MILLISECONDS);
-    }
+        node = org.eeoutbox.relay.node.Node.start(
+                beans.select(ChannelExtension.class).get(), beans, new Host() {
+                    @Override
+                    public Thread newThread(Runnable task) {
+                        Thread thread = new Thread(task);
+                        thread.setDaemon(true);
+                        thread.setContextClassLoader(loader);
+                        return thread;
+                    }
 
-    private static RelayListener log() throws ReflectiveOperationException {
-        Constructor<?> constructor =
-                Class.forName("org.eeoutbox.relay.ejb.LoggingListener").getDeclaredConstructor(LongSupplier.class);
-        constructor.setAccessible(true);
-        return (RelayListener) constructor.newInstance((LongSupplier) System::nanoTime);
+                    @Override
+                    public boolean hasIncomingConnectors() {
+                        return false;
+                    }
+                });
+        node.startConsumers();
+        heartbeat = timer.scheduleWithFixedDelay(node::tick, 0, 20, TimeUnit.MILLISECONDS);
     }
 
     /** The headers are names and values in turn. */
@@ -87,7 +71,7 @@ final class Node {
     void receive(String channel, KafkaRecord... records) {
         SubmissionPublisher<Message<?>> connector = connectors.computeIfAbsent(channel, name -> {
             SubmissionPublisher<Message<?>> created = new SubmissionPublisher<>();
-            engine.subscribe(name, FlowAdapters.toPublisher(created));
+            node.delivery().orElseThrow().subscribe(name, FlowAdapters.toPublisher(created));
             // The engine subscribes on a thread of its own, and would miss what is submitted earlier.
             Application.waiting().until(created::hasSubscribers);
             return created;
@@ -121,7 +105,6 @@ final class Node {
     void stop() {
         heartbeat.cancel(false);
         timer.shutdown();
-        Duration grace = Duration.ofSeconds(10);
-        engine.stop(grace, () -> relay.stop(grace));
+        node.stop();
     }
 }

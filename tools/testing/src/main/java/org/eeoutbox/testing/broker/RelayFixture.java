@@ -16,16 +16,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.engine.Relay;
+import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RelayListener;
-import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.node.Host;
+import org.eeoutbox.relay.node.Node;
+import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.testing.internal.RelayContainer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +55,7 @@ public abstract class RelayFixture {
     private final Logger logger = Logger.getLogger("org.eeoutbox.relay");
     private volatile boolean discarding;
     private @Nullable SeContainer container;
-    private @Nullable Relay relay;
+    private @Nullable Node node;
 
     /** For subclasses. */
     protected RelayFixture() {}
@@ -111,18 +113,41 @@ public abstract class RelayFixture {
                 : RelayContainer.startWithoutMessaging(values, classes);
         ChannelExtension extension = container.getBeanManager().getExtension(ChannelExtension.class);
         var beans = container.getBeanManager().createInstance();
-        relay = new Relay(
-                new ForgetfulStore(tables.store(), () -> discarding),
-                extension.destinations(beans),
-                Set.of(channel),
-                extension.settings().orElseThrow().relay(),
-                new RelayRuntime(
-                        Thread::new,
-                        System::nanoTime,
-                        () -> ThreadLocalRandom.current().nextDouble(),
-                        extension.classifier(beans),
-                        List.of(new Counts())));
-        relay.start();
+        node = Node.start(extension, beans, new OneChannel(channel));
+    }
+
+    /** Publishes one channel from the test's tables, whatever other channels and consumers the class path has. */
+    private final class OneChannel implements Host {
+        private final String channel;
+
+        OneChannel(String channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public Thread newThread(Runnable task) {
+            return new Thread(task);
+        }
+
+        @Override
+        public OutboxStore store(Supplier<OutboxStore> bean) {
+            return new ForgetfulStore(tables.store(), () -> discarding);
+        }
+
+        @Override
+        public Destinations destinations(Destinations planned) {
+            return Destinations.all(planned.byChannel().apply(channel));
+        }
+
+        @Override
+        public boolean runsConsumers() {
+            return false;
+        }
+
+        @Override
+        public List<RelayListener> listeners() {
+            return List.of(new Counts());
+        }
     }
 
     private final class Counts implements RelayListener {
@@ -149,9 +174,9 @@ public abstract class RelayFixture {
 
     /** Stops the application, if it runs. The tables remain for another {@link #start}. */
     protected final void stopApplication() {
-        if (relay != null) {
-            relay.stop(Duration.ofSeconds(1));
-            relay = null;
+        if (node != null) {
+            node.stop(Duration.ofSeconds(1));
+            node = null;
         }
         if (container != null) {
             container.close();
@@ -222,9 +247,9 @@ public abstract class RelayFixture {
      * @param condition what to wait for
      */
     protected final void pollUntil(Callable<Boolean> condition) {
-        Relay running = Objects.requireNonNull(relay, "Call start first.");
+        Node running = Objects.requireNonNull(node, "Call start first.");
         eventually().until(() -> {
-            running.heartbeat();
+            running.tick();
             return condition.call();
         });
     }

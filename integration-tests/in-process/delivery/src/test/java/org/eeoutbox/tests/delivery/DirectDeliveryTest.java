@@ -108,12 +108,6 @@ public class DirectDeliveryTest {
         return Effects.strings("SELECT last_sequence FROM outbox_aggregate");
     }
 
-    private Nodes.Node withoutRelay() {
-        Nodes.Node node = nodes.start();
-        node.relay.stop(Duration.ZERO);
-        return node;
-    }
-
     @Test
     void parkingWakesTheRelay() {
         nodes.stopPolling();
@@ -134,7 +128,7 @@ public class DirectDeliveryTest {
                 drained.join();
             }
         };
-        withoutRelay().receive("payments", List.of(paid("a", 1), paid("a", 2), paid("a", 3)));
+        nodes.startWithoutRelay().receive("payments", List.of(paid("a", 1), paid("a", 2), paid("a", 3)));
         eventually().until(waiting::isDone);
 
         nodes.start();
@@ -148,7 +142,7 @@ public class DirectDeliveryTest {
 
     @Test
     void anEventJoinsAQueueThatDoesNotDrain() {
-        List<String> acked = withoutRelay().receive("payments", List.of(paid("a", 1), paid("a", 2)));
+        List<String> acked = nodes.startWithoutRelay().receive("payments", List.of(paid("a", 1), paid("a", 2)));
 
         eventually().until(() -> acked.size() == 2);
         assertThat(everParked()).containsExactly("2");

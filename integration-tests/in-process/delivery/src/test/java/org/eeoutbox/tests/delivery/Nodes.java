@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -18,75 +17,76 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.logging.Filter;
+import java.util.logging.Logger;
 import org.awaitility.core.ConditionFactory;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.relay.StoreStatus.State;
 import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.delivery.OwnTenants;
-import org.eeoutbox.relay.engine.Destinations;
-import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayListener;
-import org.eeoutbox.relay.engine.RelayRuntime;
-import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
-/** Runs relays and delivery engines in the background, wired as on a server, on the tables of one test application. */
+/** Runs nodes in the background, on the tables of one test application. */
 final class Nodes implements AutoCloseable {
 
-    /** The delivery engine and the relay of one node. */
-    final class Node {
+    private static final Logger RELAY_LOG = Logger.getLogger("org.eeoutbox.relay");
+
+    /** One node, which is its own host. It serves only the listed stores that the test names. */
+    final class Node implements Host {
         final DeliveryEngine engine;
-        final Relay relay;
 
         /** How often it has polled. */
         final AtomicInteger polls = new AtomicInteger();
 
-        private final ChannelExtension channels =
-                beans.select(ChannelExtension.class).get();
-        private final WorkerThreads threads;
-        private final Map<Store, Relay> listed = new ConcurrentHashMap<>();
+        private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        private final List<Store> listed = new CopyOnWriteArrayList<>();
+        private final boolean claims;
+        private final org.eeoutbox.relay.node.Node node;
 
-        private Node() {
-            ClassLoader loader = Thread.currentThread().getContextClassLoader();
-            threads = task -> {
-                Thread thread = daemon(task);
-                thread.setContextClassLoader(loader);
-                return thread;
-            };
-            engine = channels.consumers().engine(beans, threads).orElseThrow();
-            relay = start(beans.select(OutboxStore.class).get(), engine.destinations(channels.destinations(beans)));
-            engine.start();
+        private Node(boolean claims) {
+            this.claims = claims;
+            node = org.eeoutbox.relay.node.Node.start(
+                    beans.select(ChannelExtension.class).get(), beans, this);
+            engine = node.delivery().orElseThrow();
+            node.startConsumers();
         }
 
-        /** Starts the relay of a listed store. */
-        void serve(Store store) {
-            store.check();
-            listed.put(
-                    store,
-                    start(
-                            store.outbox(),
-                            OwnTenants.only(engine.destinations(channels.destinations(beans), store), store, beans)));
+        @Override
+        public Thread newThread(Runnable task) {
+            Thread thread = daemon(task);
+            thread.setContextClassLoader(loader);
+            return thread;
         }
 
-        /** Polls the listed stores once. The timer does not, since one of them may hang. */
-        void pollListed() {
-            listed.values().forEach(Relay::heartbeat);
+        @Override
+        public OutboxStore store(Supplier<OutboxStore> bean) {
+            return claims ? bean.get() : new Unclaimed(bean.get());
         }
 
-        /** Waits for its calls, whose rows would otherwise stay reserved for 20 seconds. */
-        void forget(Store store) {
-            listed.remove(store).stop(Duration.ofMinutes(1));
-            engine.forget(store);
+        @Override
+        public List<Store> listedStores(Stores stores) {
+            return List.copyOf(listed);
         }
 
-        private Relay start(OutboxStore store, Destinations destinations) {
-            RelayListener listener = new RelayListener() {
+        @Override
+        public boolean hasIncomingConnectors() {
+            return false;
+        }
+
+        @Override
+        public List<RelayListener> listeners() {
+            return List.of(new RelayListener() {
                 @Override
                 public void looked(Set<ShardId> pending) {
                     polls.incrementAndGet();
@@ -96,16 +96,43 @@ final class Nodes implements AutoCloseable {
                 public void paused(String channel, Duration delay, Throwable cause) {
                     unavailable.add(channel);
                 }
-            };
-            Relay created = new Relay(
-                    store,
-                    destinations,
-                    channels.channels(),
-                    channels.settings().orElseThrow().relay(),
-                    new RelayRuntime(
-                            threads, System::nanoTime, Math::random, channels.classifier(beans), List.of(listener)));
-            created.start();
-            return created;
+            });
+        }
+
+        /** Waits until the node has checked and polled the store. */
+        void serve(Store store) {
+            listed.add(store);
+            eventually().until(() -> {
+                node.poll(store.name());
+                return node.status().stores().listed().stream()
+                        .anyMatch(each -> each.name().equals(store.name()) && each.state() == State.AVAILABLE);
+            });
+        }
+
+        /** Keeps the listed stores from being polled as rarely as idle ones. */
+        void pollListed() {
+            listed.forEach(store -> node.poll(store.name()));
+        }
+
+        /** Waits for its calls, whose rows would otherwise stay reserved for 20 seconds. */
+        void forget(Store store) {
+            AtomicBoolean removed = new AtomicBoolean();
+            Filter previous = RELAY_LOG.getFilter();
+            RELAY_LOG.setFilter(line -> {
+                if (line.getMessage().contains("Store '" + store.name() + "' was removed")) {
+                    removed.set(true);
+                }
+                return true;
+            });
+            try {
+                listed.remove(store);
+                eventually().until(() -> {
+                    node.poll("unlisted"); // Makes it read the list again.
+                    return removed.get();
+                });
+            } finally {
+                RELAY_LOG.setFilter(previous);
+            }
         }
 
         /** Offers events as a connector does, and returns the ids of those that have been acked. */
@@ -129,8 +156,31 @@ final class Nodes implements AutoCloseable {
 
         void stop() {
             running.remove(this);
-            listed.keySet().forEach(this::forget);
-            engine.stop(Duration.ZERO, () -> relay.stop(Duration.ZERO));
+            listed.forEach(this::forget);
+            node.stop(Duration.ZERO);
+        }
+    }
+
+    /** Tables in which the relay finds nothing to claim. */
+    private record Unclaimed(OutboxStore tables) implements OutboxStore {
+        @Override
+        public void open(Set<String> channels) {
+            tables.open(channels);
+        }
+
+        @Override
+        public Set<ShardId> pending(Set<String> channels) {
+            return Set.of();
+        }
+
+        @Override
+        public Optional<Claim> claim(ShardId shard, Limits limits) {
+            return Optional.empty();
+        }
+
+        @Override
+        public int settle(ShardId shard, Outcome outcome) {
+            return tables.settle(shard, outcome);
         }
     }
 
@@ -145,7 +195,7 @@ final class Nodes implements AutoCloseable {
     Nodes(Instance<Object> beans) {
         this.beans = beans;
         heartbeat = timer.scheduleWithFixedDelay(
-                () -> running.forEach(node -> node.relay.heartbeat()), 0, 50, TimeUnit.MILLISECONDS);
+                () -> running.forEach(each -> each.node.tick()), 0, 50, TimeUnit.MILLISECONDS);
     }
 
     static ConditionFactory eventually() {
@@ -160,9 +210,18 @@ final class Nodes implements AutoCloseable {
     }
 
     Node start() {
-        Node node = new Node();
+        return start(true);
+    }
+
+    private Node start(boolean claims) {
+        Node node = new Node(claims);
         running.add(node);
         return node;
+    }
+
+    /** A node that receives and parks, but delivers no parked event. */
+    Node startWithoutRelay() {
+        return start(false);
     }
 
     private static Message<Object> message(Envelope event, List<String> acked) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.parking.connector=smallrye-kafka",
             "mp.messaging.incoming.skipping.connector=smallrye-kafka",
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
+            "outbox.relay.heartbeat=100ms",
             "outbox.attempts.min-delay=1ms",
             "outbox.attempts.max-delay=20ms",
             "outbox.attempts.max=1000",

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
@@ -15,19 +16,17 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.relay.engine.Destinations;
-import org.eeoutbox.relay.engine.Relay;
-import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.spi.OutboxStore;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
-/** A running relay and delivery engine. What it publishes to a broker comes back to its own consumers. */
-final class Node implements AutoCloseable {
+/** A running node, which is its own host. What it publishes to a broker comes back to its own consumers. */
+final class Node implements Host, AutoCloseable {
 
     static final int SHARDS = 2;
     static final String SOURCE = "/shop";
@@ -37,38 +36,46 @@ final class Node implements AutoCloseable {
 
     private final Application application;
     private final ScheduledExecutorService heartbeat = Executors.newSingleThreadScheduledExecutor(this::newThread);
-    private final DeliveryEngine delivery;
-    private final Relay relay;
+    private final DataSource source;
+    private final ChannelExtension plan;
+    private final org.eeoutbox.relay.node.Node node;
+    private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
     private Subscriber<? super Message<?>> subscriber;
 
     Node(Application application, DataSource source, boolean subscribes) {
         this.application = application;
-        ChannelExtension channels = application.call(
+        this.source = source;
+        plan = application.call(
                 () -> application.beans().select(ChannelExtension.class).get());
-        delivery = application.call(() -> channels.consumers()
-                .engine(application.beans(), this::newThread)
-                .orElseThrow());
-        relay = application.call(() -> {
-            OutboxStore store = new JdbcOutboxStore(
-                    source, application.beans().select(Schema.class).get(), SHARDS, true);
-            return new Relay(
-                    store,
-                    delivery.destinations(Destinations.all((BrokerDestination) this::send)),
-                    channels.channels(),
-                    channels.settings().orElseThrow().relay(),
-                    new RelayRuntime(
-                            this::newThread,
-                            System::nanoTime,
-                            Math::random,
-                            channels.classifier(application.beans()),
-                            List.of()));
-        });
+        node = application.call(() -> org.eeoutbox.relay.node.Node.start(plan, application.beans(), this));
         if (subscribes) {
-            delivery.subscribe("orders", (org.reactivestreams.Publisher<Message<?>>) this::subscribe);
+            node.delivery().orElseThrow().subscribe("orders", (org.reactivestreams.Publisher<Message<?>>)
+                    this::subscribe);
         }
-        delivery.start();
-        relay.start();
-        var unused = heartbeat.scheduleWithFixedDelay(relay::heartbeat, 0, 20, TimeUnit.MILLISECONDS);
+        node.startConsumers();
+        var unused = heartbeat.scheduleWithFixedDelay(node::tick, 0, 20, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public OutboxStore store(Supplier<OutboxStore> bean) {
+        return new JdbcOutboxStore(
+                source, application.beans().select(Schema.class).get(), SHARDS, true);
+    }
+
+    @Override
+    public Destinations destinations(Destinations planned) {
+        BrokerDestination broker = this::send;
+        return new Destinations(
+                channel -> plan.bound(channel).isPresent()
+                        ? broker
+                        : planned.byChannel().apply(channel),
+                planned.consumers(),
+                planned.whyKept());
+    }
+
+    @Override
+    public boolean hasIncomingConnectors() {
+        return false;
     }
 
     private void subscribe(Subscriber<? super Message<?>> consumers) {
@@ -80,11 +87,13 @@ final class Node implements AutoCloseable {
             @Override
             public void cancel() {}
         });
+        subscribed.complete(null);
     }
 
     /** The consumers' ack stands for the broker's, so that an event in the history has been consumed. */
     private CompletionStage<Void> send(OutboxEvent event) {
         sentToBroker.add(event);
+        subscribed.join(); // The relay starts first, and may find events at once.
         return receive(Envelope.of(event, SOURCE));
     }
 
@@ -109,7 +118,8 @@ final class Node implements AutoCloseable {
         }
     }
 
-    private Thread newThread(Runnable task) {
+    @Override
+    public Thread newThread(Runnable task) {
         Thread thread = new Thread(() -> {
             link.enter();
             task.run();
@@ -122,6 +132,6 @@ final class Node implements AutoCloseable {
     @Override
     public void close() {
         heartbeat.shutdown();
-        delivery.stop(Duration.ofSeconds(1), () -> relay.stop(Duration.ofSeconds(1)));
+        node.stop(Duration.ofSeconds(1));
     }
 }

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.ejb;
+package org.eeoutbox.relay.node;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -18,18 +18,19 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs what an operator has to know: a change of state once, and a kind of failure at most once a minute for each
- * channel, however many events it meets.
+ * channel, however many events it affects.
  */
 final class LoggingListener implements RelayListener {
 
-    /** A trouble that lasts longer is told, whatever was told before. */
+    /** A trouble that lasts longer is logged, whatever was logged before. */
     private static final long LASTING_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** Since when there is trouble, and which kinds of its causes were logged. */
-    private record Trouble(long since, Set<String> told) {}
+    private record Trouble(long since, Set<String> logged) {}
 
     private final LongSupplier clock;
     private final LogLimiter limiter;
@@ -61,26 +62,26 @@ final class LoggingListener implements RelayListener {
     }
 
     /** What to append to the message of a trouble; null if this kind of cause was logged before, or is held back. */
-    private String begun(String name, String kind) {
+    private @Nullable String begun(String name, String kind) {
         Trouble trouble = troubles.computeIfAbsent(
                 name, ignored -> new Trouble(clock.getAsLong(), ConcurrentHashMap.newKeySet()));
-        if (trouble.told.contains(kind)) {
+        if (trouble.logged().contains(kind)) {
             return null;
         }
         String more = limiter.admit(name + ' ' + kind);
-        if (more == null && clock.getAsLong() - trouble.since > LASTING_NANOS) {
+        if (more == null && clock.getAsLong() - trouble.since() > LASTING_NANOS) {
             more = "";
         }
         if (more != null) {
-            trouble.told.add(kind);
+            trouble.logged().add(kind);
         }
         return more;
     }
 
-    /** Whether the end of a trouble is to be told, since its begin was. */
+    /** Whether the end of a trouble is to be logged, since its start was. */
     private boolean ended(String name) {
         Trouble trouble = troubles.remove(name);
-        return trouble != null && !trouble.told.isEmpty();
+        return trouble != null && !trouble.logged().isEmpty();
     }
 
     @Override

@@ -1,6 +1,6 @@
-package org.eeoutbox.relay.ejb;
+package org.eeoutbox.relay.node;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
@@ -10,10 +10,10 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.inject.Singleton;
-import org.eeoutbox.relay.health.HealthExtension;
+import org.eeoutbox.relay.channel.ChannelExtension;
 import org.junit.jupiter.api.Test;
 
-class WatchTest {
+class NodeTest {
 
     /** As where another application on the server has the same metric with other labels. */
     static class Registries {
@@ -33,11 +33,15 @@ class WatchTest {
     void metricsThatAreRefusedKeepNoServerFromStarting() {
         try (SeContainer container = SeContainerInitializer.newInstance()
                 .disableDiscovery()
-                .addExtensions(new HealthExtension())
-                .addBeanClasses(Watch.class, Registries.class)
+                .addExtensions(ChannelExtension.withoutConnectors())
+                .addBeanClasses(Registries.class)
                 .initialize()) {
-            Watch watch = container.select(Watch.class).get();
-            assertThatCode(watch::withoutRelay).doesNotThrowAnyException();
+            Node node = Node.start(container.select(ChannelExtension.class).get(), container, Thread::new);
+
+            assertThat(node.status().relay()).isEmpty();
+            assertThat(node.tickInterval()).isEmpty();
+            assertThat(container.select(MeterRegistry.class).get().getMeters()).isEmpty();
+            node.stop();
         }
     }
 }

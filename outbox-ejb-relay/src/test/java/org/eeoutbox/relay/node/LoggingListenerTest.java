@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.ejb;
+package org.eeoutbox.relay.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,61 @@
+package org.eeoutbox.simulation;
+
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.node.Host;
+import org.eeoutbox.simulation.host.Application;
+import org.eeoutbox.spi.OutboxStore;
+
+/**
+ * Runs a node without a server and without connectors.
+ *
+ * @param speed how much faster the relay's clock runs
+ */
+record SimulatedHost(
+        Application application,
+        DataSource source,
+        ThreadFactory threads,
+        UnaryOperator<Destinations> recording,
+        int speed)
+        implements Host {
+
+    private static final long ORIGIN = System.nanoTime();
+
+    org.eeoutbox.relay.node.Node start() {
+        return application.call(() -> org.eeoutbox.relay.node.Node.start(
+                application.beans().select(ChannelExtension.class).get(), application.beans(), this));
+    }
+
+    @Override
+    public Thread newThread(Runnable task) {
+        return threads.newThread(task);
+    }
+
+    @Override
+    public long nanoTime() {
+        return (System.nanoTime() - ORIGIN) * speed;
+    }
+
+    /** Nodes share an application's beans, but each has its own store, which caches what it has read. */
+    @Override
+    public OutboxStore store(Supplier<OutboxStore> bean) {
+        return new JdbcOutboxStore(
+                source, application.beans().select(Schema.class).get(), Settings.SHARDS, true);
+    }
+
+    @Override
+    public Destinations destinations(Destinations planned) {
+        return recording.apply(planned);
+    }
+
+    @Override
+    public boolean hasIncomingConnectors() {
+        return false;
+    }
+}

@@ -1,0 +1,52 @@
+package org.eeoutbox.relay.node;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.engine.WorkerThreads;
+import org.eeoutbox.spi.OutboxStore;
+
+/**
+ * Where a node runs. A server supplies only the threads. A host without a server may also replace the clock, the tables or the
+ * brokers. Thread-safe.
+ */
+public interface Host extends WorkerThreads {
+
+    /** The relays' monotonic clock. */
+    default long nanoTime() {
+        return System.nanoTime();
+    }
+
+    /** The default store, given the application's bean. */
+    default OutboxStore store(Supplier<OutboxStore> bean) {
+        return bean.get();
+    }
+
+    /** Reads which other stores the node serves. May block. */
+    default List<Store> listedStores(Stores stores) {
+        return stores.refresh();
+    }
+
+    /** Where a store's relay sends, given the planned destinations. */
+    default Destinations destinations(Destinations planned) {
+        return planned;
+    }
+
+    /** Whether the node calls the application's consumers. */
+    default boolean runsConsumers() {
+        return true;
+    }
+
+    /** Whether the connectors feed the consumers. Otherwise the host subscribes {@link Node#delivery} to its own streams. */
+    default boolean hasIncomingConnectors() {
+        return true;
+    }
+
+    /** More listeners for the relays of all stores. */
+    default List<RelayListener> listeners() {
+        return List.of();
+    }
+}

@@ -1,0 +1,226 @@
+package org.eeoutbox.relay.node;
+
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.relay.CommittedEvents;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.cdc.CommittedShards;
+import org.eeoutbox.relay.cdc.LogStanding;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.health.NodeStatus;
+import org.eeoutbox.relay.stores.StoreRunner;
+import org.eeoutbox.relay.stores.StoreRuntime;
+import org.eeoutbox.relay.tracing.Spans;
+import org.eeoutbox.spi.ExternalReader;
+import org.eeoutbox.spi.Housekeeping;
+import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.spi.RelayMode;
+
+/**
+ * The outbox of one deployment on one server: the relays of its stores, the delivery to its consumers, and their monitoring. A node
+ * has no timer. Its host calls {@link #tick} and {@link #runRetention}, and reports commits. Thread-safe.
+ */
+public final class Node {
+
+    private static final Duration DEFAULT_TICK = Duration.ofSeconds(1);
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
+
+    private final ChannelExtension plan;
+    private final Instance<Object> beans;
+    private final Optional<DeliveryEngine> delivery;
+    private final ReceiverWatch receivers;
+    private final Optional<Stores> tenantStores;
+    private final StoreRuntime runtime;
+    private final StoreRunner stores;
+
+    /** Empty on a node that only stores events. */
+    private final Optional<Publishing> publishing;
+
+    private final Optional<NodeMetrics> metrics;
+    private final ReentrantLock cleaning = new ReentrantLock();
+    private final ReentrantLock reading = new ReentrantLock();
+    private final LogLimiter failures = new LogLimiter(System::nanoTime);
+    private volatile Optional<String> walState = Optional.empty();
+
+    private Node(ChannelExtension plan, Instance<Object> beans, Host host) {
+        this.plan = plan;
+        this.beans = beans;
+        Optional<RelaySettings> settings = plan.settings();
+        Optional<RelaySettings> relaying =
+                settings.filter(any -> !plan.channels().isEmpty());
+        if (settings.isPresent() && relaying.isEmpty()) {
+            RelayLog.NO_CHANNELS.log();
+        }
+        delivery = host.runsConsumers() ? plan.consumers().engine(beans, host) : Optional.empty();
+        delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
+        receivers = ReceiverWatch.find(plan.consumers().incomingChannels(), beans);
+        tenantStores = beans.select(Stores.class).stream()
+                .filter(bean -> !hasExternalReader() && bean.tenants().isPresent())
+                .findFirst();
+        runtime = new StoreRuntime(
+                host,
+                host::nanoTime,
+                settings.map(RelaySettings::heartbeat).orElse(DEFAULT_TICK),
+                settings.flatMap(RelaySettings::idlePoll),
+                relaying.map(RelaySettings::stopGrace).orElse(DEFAULT_GRACE));
+        stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::clean, runtime);
+        publishing = relaying.map(any -> new Publishing(plan, beans, host, stores, delivery));
+        metrics = NodeMetrics.export(beans, stores, publishing, delivery, receivers);
+    }
+
+    /**
+     * Starts to publish. No consumer is called before {@link #startConsumers}. Call it on a thread of the application, outside any
+     * transaction. If it throws, nothing keeps running.
+     *
+     * @throws org.eeoutbox.OutboxConfigurationException if the default store is missing, or its tables do not fit
+     */
+    public static Node start(ChannelExtension plan, Instance<Object> beans, Host host) {
+        Node node = new Node(plan, beans, host);
+        try {
+            if (host.hasIncomingConnectors()) {
+                node.delivery.ifPresent(engine -> plan.consumers().subscribe(engine, beans));
+            }
+            node.stores.start(node.publishing.map(each -> each.relays(node.metrics.map(NodeMetrics::listener))));
+        } catch (RuntimeException e) {
+            node.stop(Duration.ZERO, () -> {});
+            throw e;
+        }
+        node.publishing.ifPresent(Publishing::logStart);
+        return node;
+    }
+
+    /** Lets the consumers be called. Call it once, when the application's own beans have started. */
+    public void startConsumers() {
+        delivery.ifPresent(DeliveryEngine::start);
+    }
+
+    /** The engine that calls the typed consumers, if there are any. */
+    public Optional<DeliveryEngine> delivery() {
+        return delivery;
+    }
+
+    /** How often to call {@link #tick}; empty if it has nothing to do. */
+    public Optional<Duration> tickInterval() {
+        if (publishing.isPresent()) {
+            return Optional.of(runtime.heartbeat());
+        }
+        return hasExternalReader() ? Optional.of(DEFAULT_TICK) : Optional.empty();
+    }
+
+    /** Polls the default store, or follows the external reader. Blocks while the database does. */
+    public void tick() {
+        if (publishing.isPresent()) {
+            publishing.get().tick();
+        } else if (hasExternalReader()) {
+            unlessRunning(reading, () -> defaultBeans(ExternalReader.class).forEach(ExternalReader::follow));
+        }
+    }
+
+    /** Runs the default store's retention. To be called about once a minute. */
+    public void runRetention() {
+        metrics.ifPresent(NodeMetrics::exportInboxes);
+        unlessRunning(cleaning, () -> defaultBeans(Housekeeping.class).forEach(this::clean));
+    }
+
+    /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
+    private void clean(Housekeeping retention) {
+        if (publishing.isPresent() || hasExternalReader() || hasInbox()) {
+            retention.run();
+        } else {
+            retention.renew();
+        }
+    }
+
+    private boolean hasExternalReader() {
+        return plan.mode() == RelayMode.EXTERNAL;
+    }
+
+    private boolean hasInbox() {
+        return beans.select(InboxCounts.class).stream()
+                .anyMatch(inbox -> !inbox.consumers().isEmpty());
+    }
+
+    private <T> Instance<T> defaultBeans(Class<T> type) {
+        return beans.select(type, Default.Literal.INSTANCE);
+    }
+
+    private void unlessRunning(ReentrantLock lock, Runnable work) {
+        if (!lock.tryLock()) {
+            return;
+        }
+        try {
+            work.run();
+        } catch (OutboxException e) {
+            RelayLog.RETENTION_FAILED.limited(failures, e.getClass().getName(), e, e.getMessage());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Wakes the relay for a transaction of this server. Cheap enough for the thread that has committed it. */
+    public void committed(CommittedEvents commit) {
+        metrics.ifPresent(each -> each.captured(commit.captured()));
+        stores.committed(commit.store(), commit.captured());
+    }
+
+    /** Wakes the relay for commits in the WAL. Those include this server's own; a poll in vain costs little. */
+    public void committed(CommittedShards commit) {
+        publishing.ifPresent(each -> each.pace().committed());
+        stores.logged(commit.shards());
+    }
+
+    /** Takes note of how the resource adapter follows the WAL. */
+    public void walChanged(LogStanding standing) {
+        publishing.ifPresent(each -> each.pace().log(standing));
+        metrics.ifPresent(each -> each.walChanged(standing));
+        walState = Optional.of(standing.text());
+    }
+
+    /** Has a listed store polled within a heartbeat, even if it is idle. */
+    public void poll(String store) {
+        stores.poll(store);
+    }
+
+    /** What the node knows now. Reaches neither a database nor a broker. */
+    public NodeStatus status() {
+        return new NodeStatus(
+                publishing.map(Publishing::status),
+                new NodeStatus.Stores(tenantStores.map(Stores::isListKnown).orElse(true), stores.statuses()),
+                new NodeStatus.Consumers(
+                        receivers.statuses(),
+                        plan.consumers().affectReadiness(),
+                        delivery.map(DeliveryEngine::slowCalls).orElse(List.of()),
+                        delivery.map(DeliveryEngine::stalledConsumers).orElse(List.of())),
+                walState,
+                plan.ignoredKeys());
+    }
+
+    /** Stops within {@code outbox.relay.stop-grace}. */
+    public void stop() {
+        stop(runtime.stopGrace());
+    }
+
+    /** Stops, and waits so long for acks and running calls. */
+    public void stop(Duration grace) {
+        stop(grace, () -> publishing.ifPresent(any -> RelayLog.STOPPED.log()));
+    }
+
+    private void stop(Duration grace, Runnable relaysStopped) {
+        Runnable stopRelays = () -> {
+            stores.stop(grace);
+            relaysStopped.run();
+        };
+        delivery.ifPresentOrElse(engine -> engine.stop(grace, stopRelays), stopRelays);
+        // On some servers the metrics outlive the application.
+        metrics.ifPresent(NodeMetrics::close);
+    }
+}

@@ -1,0 +1,159 @@
+package org.eeoutbox.relay.node;
+
+import jakarta.enterprise.inject.Instance;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.cdc.LogStanding;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.metrics.ConsumerMetrics;
+import org.eeoutbox.relay.metrics.LogView;
+import org.eeoutbox.relay.metrics.Meter;
+import org.eeoutbox.relay.metrics.Meters;
+import org.eeoutbox.relay.metrics.Metric;
+import org.eeoutbox.relay.metrics.RelayMetrics;
+import org.eeoutbox.relay.stores.StoreRelay.Figures;
+import org.eeoutbox.relay.stores.StoreRunner;
+import org.eeoutbox.spi.Backlog;
+import org.eeoutbox.spi.CapturedEvents;
+import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.spi.Rejections;
+
+/** Registers all metrics of a node with the server's backend. Thread-safe. */
+final class NodeMetrics {
+
+    private final Meter meter;
+    private final Instance<Object> beans;
+    private final ReceiverWatch receivers;
+    private final RelayMetrics events;
+    private final Optional<ConsumerMetrics> calls;
+    private final LogView wal = new LogView();
+    private final Set<String> exportedInboxes = ConcurrentHashMap.newKeySet();
+
+    private NodeMetrics(
+            Meter meter,
+            Instance<Object> beans,
+            Set<String> channels,
+            Optional<DeliveryEngine> delivery,
+            ReceiverWatch receivers) {
+        this.meter = meter;
+        this.beans = beans;
+        this.receivers = receivers;
+        events = new RelayMetrics(meter, channels, System::nanoTime);
+        calls = delivery.map(engine -> new ConsumerMetrics(
+                meter, engine.consumers(), engine::slowCalls, System::nanoTime, InstantSource.system()));
+    }
+
+    /** Empty if the server has no backend, or the backend fails. Neither keeps the node from running. */
+    static Optional<NodeMetrics> export(
+            Instance<Object> beans,
+            StoreRunner stores,
+            Optional<Publishing> publishing,
+            Optional<DeliveryEngine> delivery,
+            ReceiverWatch receivers) {
+        Optional<Meter> meter = Optional.empty();
+        try {
+            meter = Meters.find(beans);
+            if (meter.isEmpty()) {
+                RelayLog.NO_METRICS.log();
+                return Optional.empty();
+            }
+            Set<String> channels = publishing.map(Publishing::channels).orElse(Set.of());
+            NodeMetrics metrics = new NodeMetrics(meter.get(), beans, channels, delivery, receivers);
+            publishing.ifPresent(each -> metrics.exportChannels(channels, each.figures(), stores));
+            metrics.exportStores(stores);
+            delivery.ifPresent(metrics::exportCalls);
+            metrics.exportInboxes();
+            receivers.showMetrics(meter.get());
+            RelayLog.METRICS.log(meter.get().name());
+            return Optional.of(metrics);
+        } catch (RuntimeException e) {
+            // As where another application on this server has the same metric with other labels.
+            meter.ifPresent(Meter::close);
+            RelayLog.WATCH_FAILED.log(e, "metrics");
+            return Optional.empty();
+        }
+    }
+
+    private void exportChannels(Set<String> channels, Figures figures, StoreRunner stores) {
+        for (String channel : channels) {
+            meter.gauge(
+                    Metric.BREAKER,
+                    () -> figures.states().isDead(channel)
+                                    || stores.trouble(channel).isPresent()
+                            ? 1
+                            : 0,
+                    channel);
+        }
+        if (beans.select(Backlog.class).isResolvable()) {
+            figures.backlog().show(meter, stores::backlogs);
+        }
+        meter.gauge(Metric.THROTTLE_LIMIT, stores::throttleLimit);
+    }
+
+    private void exportStores(StoreRunner stores) {
+        meter.gauge(Metric.STORES_FAILING, () -> (double) stores.statuses().stream()
+                .filter(store -> store.state().isFailing())
+                .count());
+        beans.select(Rejections.class).forEach(rejections -> rejections.listen(events::rejected));
+    }
+
+    private void exportCalls(DeliveryEngine delivery) {
+        calls.ifPresent(delivery::observe);
+        for (String channel : delivery.consumers().keySet()) {
+            meter.gauge(Metric.RETRY_AGE, () -> delivery.retryAge(channel).toMillis() / 1e3, channel);
+        }
+        Set<String> withoutInbox = new TreeSet<>();
+        delivery.consumers().values().forEach(withoutInbox::addAll);
+        beans.select(InboxCounts.class).forEach(inbox -> withoutInbox.removeAll(inbox.consumers()));
+        withoutInbox.forEach(name -> meter.gauge(Metric.CONSUMER_FAILING, () -> callsFail(name) ? 1 : 0, name));
+    }
+
+    /** Can be repeated, since some consumers are known only once they have called the inbox. */
+    void exportInboxes() {
+        for (InboxCounts inbox : beans.select(InboxCounts.class)) {
+            for (String consumer : inbox.consumers()) {
+                if (exportedInboxes.add(consumer)) {
+                    exportInbox(inbox, consumer);
+                }
+            }
+        }
+    }
+
+    private void exportInbox(InboxCounts inbox, String consumer) {
+        for (InboxCounts.Kind kind : InboxCounts.Kind.values()) {
+            String word = kind.name().toLowerCase(Locale.ROOT);
+            meter.gauge(Metric.INBOX, () -> (double) inbox.count(consumer, kind), consumer, word);
+        }
+        meter.gauge(Metric.CONSUMER_FAILING, () -> inbox.isFailing(consumer) || callsFail(consumer) ? 1 : 0, consumer);
+    }
+
+    private boolean callsFail(String consumer) {
+        return calls.isPresent() && calls.get().isFailing(consumer);
+    }
+
+    RelayListener listener() {
+        return events;
+    }
+
+    void captured(CapturedEvents captured) {
+        // In an EAR those of another outbox come here too.
+        if (captured.getClass().getClassLoader() == NodeMetrics.class.getClassLoader()) {
+            events.captured(captured.events());
+        }
+    }
+
+    void walChanged(LogStanding standing) {
+        wal.told(standing, meter);
+    }
+
+    void close() {
+        receivers.hideMetrics();
+        meter.close();
+    }
+}

@@ -1,0 +1,173 @@
+package org.eeoutbox.relay.node;
+
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Instance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.delivery.OwnTenants;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.health.NodeStatus;
+import org.eeoutbox.relay.health.Vitals;
+import org.eeoutbox.relay.metrics.RecentActivity;
+import org.eeoutbox.relay.stores.StoreRelay.Endpoints;
+import org.eeoutbox.relay.stores.StoreRelay.Figures;
+import org.eeoutbox.relay.stores.StoreRelays;
+import org.eeoutbox.relay.stores.StoreRunner;
+import org.eeoutbox.relay.tracing.Spans;
+import org.eeoutbox.spi.Backlog;
+import org.eeoutbox.spi.OutboxStore;
+import org.eeoutbox.spi.RelayMode;
+import org.eeoutbox.spi.broker.BoundChannel;
+
+/**
+ * The part of a node that exists only if it has channels to relay. It connects each store's relay to its destinations and listeners.
+ * Only the default store decides whether the node is live or ready. Thread-safe.
+ */
+final class Publishing {
+
+    private final ChannelExtension plan;
+    private final Instance<Object> beans;
+    private final Host host;
+    private final StoreRunner stores;
+    private final Optional<DeliveryEngine> delivery;
+    private final RelaySettings settings;
+    private final Figures figures;
+    private final Vitals vitals;
+    private final RecentActivity activity;
+    private final Pace pace;
+
+    Publishing(
+            ChannelExtension plan,
+            Instance<Object> beans,
+            Host host,
+            StoreRunner stores,
+            Optional<DeliveryEngine> delivery) {
+        this.plan = plan;
+        this.beans = beans;
+        this.host = host;
+        this.stores = stores;
+        this.delivery = delivery;
+        settings = plan.settings().orElseThrow();
+        Instance<Backlog> backlog = beans.select(Backlog.class);
+        figures = Figures.of(backlog.isResolvable() ? backlog.get() : any -> Map.of(), plan.channels(), host::nanoTime);
+        figures.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
+        var surroundings = new Vitals.Surroundings(
+                host::nanoTime,
+                host,
+                channel -> plan.bound(channel).map(BoundChannel::probe).orElse(true),
+                settings.heartbeat());
+        vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, surroundings);
+        vitals.include(stores::trouble);
+        activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
+        pace = new Pace(host::nanoTime);
+    }
+
+    /** The channels of the consumers that do not park. They may still have the copies from a time when they did. */
+    private Set<String> channelsWithoutParking() {
+        Set<String> names = new TreeSet<>();
+        delivery.map(DeliveryEngine::consumers)
+                .orElse(Map.of())
+                .forEach((channel, all) -> all.forEach(name -> names.add(Parking.channel(channel, name))));
+        names.removeAll(plan.channels());
+        return names;
+    }
+
+    /** Connects to the brokers' channels, and returns what the relays of all stores are made of. */
+    StoreRelays relays(Optional<RelayListener> metrics) {
+        OutboxStore store = host.store(this::storeBean);
+        Destinations brokers = plan.destinations(beans);
+        List<RelayListener> shared = new ArrayList<>(List.of(activity));
+        metrics.ifPresent(shared::add);
+        Spans.ofSends(beans, plan::bound).ifPresent(shared::add);
+        shared.addAll(host.listeners());
+        return new StoreRelays(
+                plan.channels(),
+                settings.relay(),
+                new RelayRuntime(
+                        host,
+                        host::nanoTime,
+                        () -> ThreadLocalRandom.current().nextDouble(),
+                        plan.classifier(beans),
+                        shared),
+                defaultStore(store, brokers),
+                listed -> listedStore(listed, brokers),
+                listed -> delivery.ifPresent(engine -> engine.forget(listed)),
+                settings.throttle());
+    }
+
+    private Endpoints defaultStore(OutboxStore store, Destinations brokers) {
+        Destinations all = delivery.map(engine -> engine.destinations(brokers)).orElse(brokers);
+        return new Endpoints(
+                store,
+                host.destinations(all),
+                figures,
+                List.of(new LoggingListener(host::nanoTime), vitals.listener(), pace));
+    }
+
+    private Endpoints listedStore(Store store, Destinations brokers) {
+        Destinations all =
+                delivery.map(engine -> engine.destinations(brokers, store)).orElse(brokers);
+        Figures own = Figures.of(store.backlog(), plan.channels(), host::nanoTime);
+        own.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
+        return new Endpoints(
+                store.outbox(),
+                host.destinations(OwnTenants.only(all, store, beans)),
+                own,
+                List.of(
+                        new LoggingListener(host::nanoTime, store.name()),
+                        figures.states().acksElsewhere()));
+    }
+
+    private OutboxStore storeBean() {
+        Instance<OutboxStore> store = beans.select(OutboxStore.class, Default.Literal.INSTANCE);
+        if (store.isUnsatisfied()) {
+            throw new OutboxConfigurationException("The relay has no outbox tables to read: add outbox-jpa to the"
+                    + " application, or set '" + RelayMode.KEY + "' to 'off'.");
+        }
+        if (store.isAmbiguous()) {
+            throw new OutboxConfigurationException(
+                    "The relay finds more than one bean of type " + OutboxStore.class.getName() + ": keep only one.");
+        }
+        return store.get();
+    }
+
+    void logStart() {
+        RelayLog.STARTED.log(plan.channels(), settings.relay());
+    }
+
+    /** A heartbeat that need not poll still shows that the timer works. */
+    void tick() {
+        vitals.beat(() -> stores.tick(pace.isDue()));
+    }
+
+    Set<String> channels() {
+        return plan.channels();
+    }
+
+    /** Those of the default store. */
+    Figures figures() {
+        return figures;
+    }
+
+    Pace pace() {
+        return pace;
+    }
+
+    NodeStatus.Relay status() {
+        return new NodeStatus.Relay(vitals, activity);
+    }
+}
