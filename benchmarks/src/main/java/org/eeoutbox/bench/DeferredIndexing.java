@@ -1,6 +1,5 @@
 package org.eeoutbox.bench;
 
-import org.eeoutbox.jpa.jdbc.SqlRunner;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,7 +22,7 @@ public final class DeferredIndexing {
         transactions = new RetentionDialect.Runner() {
             @Override
             public <T> T run(Sql.Work<T> work) throws SQLException {
-                return new SqlRunner(source, schema::context, Duration.ofMinutes(1)).commit( work);
+                return new SqlRunner(source, schema::context, Duration.ofMinutes(1)).commit(work);
             }
 
             @Override

@@ -74,7 +74,7 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
     /**
      * Reads a Kafka record.
      *
-     * @param place where it is stored
+     * @param coordinates where it is stored
      * @param key bytes, or the result of a key deserializer
      * @param all its headers in order
      * @return with attributes if it is a CloudEvent in binary mode

@@ -16,7 +16,12 @@ public record Filters(
         Optional<Instant> from,
         Optional<Instant> until) {
 
-    /** The events in a state that match all filters. */
+    /**
+     * The events in a state that match all filters.
+     *
+     * @param state where to look
+     * @return the criteria
+     */
     public EventCriteria in(EventState state) {
         EventCriteria criteria = EventCriteria.in(state);
         criteria = tenant.map(criteria::tenant).orElse(criteria);

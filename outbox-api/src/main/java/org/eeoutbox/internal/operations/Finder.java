@@ -37,6 +37,7 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
      * @param uuid the id, if it is a UUID
      * @param id the id as a text
      * @param viewFailure words the note for that failure
+     * @return empty if the store has no such event
      */
     public Optional<Found> event(Optional<UUID> uuid, String id, Function<OutboxStoreException, String> viewFailure) {
         List<ParkedEvent> parked = operations.parked(id);
@@ -59,7 +60,13 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
         }
     }
 
-    /** The aggregates of one type in a search's result, as for the words "order 42". */
+    /**
+     * The aggregates of one type in a search's result, as for the words "order 42".
+     *
+     * @param type the aggregates' type
+     * @param found the result of searching for the id
+     * @return in the order of that result
+     */
     public static List<AggregateRef> ofType(String type, SearchResult found) {
         return found.aggregates().stream()
                 .filter(aggregate -> aggregate.type().equals(type))

@@ -39,12 +39,25 @@ public final class Reflection {
 
     private Reflection() {}
 
-    /** Whether the type is, extends or implements the named type. */
+    /**
+     * Whether the type is, extends or implements the named type.
+     *
+     * @param type any class
+     * @param name a fully qualified name
+     * @return false also if no such type exists
+     */
     public static boolean is(Class<?> type, String name) {
         return SUPERTYPES.get(type).contains(name);
     }
 
-    /** Loads a class with the class loader of an object that can see it, and does not initialize it. */
+    /**
+     * Loads a class with the class loader of an object that can see it, and does not initialize it.
+     *
+     * @param name a fully qualified name
+     * @param neighbour that object
+     * @return the class
+     * @throws ClassNotFoundException if its loader lacks the class
+     */
     public static Class<?> load(String name, Object neighbour) throws ClassNotFoundException {
         Map<String, Class<?>> byName = CLASSES.get(neighbour.getClass());
         Class<?> type = byName.get(name);
@@ -55,12 +68,25 @@ public final class Reflection {
         return type;
     }
 
-    /** Implements an interface with a proxy in the interface's own class loader. */
+    /**
+     * Implements an interface with a proxy in the interface's own class loader.
+     *
+     * @param type the interface
+     * @param handler gets all calls
+     * @return the proxy
+     */
     public static Object implement(Class<?> type, InvocationHandler handler) {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
-    /** Finds a public method of the type or of a public supertype, by its exact parameter types. */
+    /**
+     * Finds a public method of the type or of a public supertype, by its exact parameter types.
+     *
+     * @param type where to look
+     * @param name the method's name
+     * @param parameters their types
+     * @return empty if there is none
+     */
     public static Optional<Method> publicMethod(Class<?> type, String name, Class<?>... parameters) {
         for (Method method : methods(type, name)) {
             if (isPublic(method) && Arrays.equals(method.getParameterTypes(), parameters)) {
@@ -74,6 +100,10 @@ public final class Reflection {
      * Calls the method that accepts the arguments, whatever its visibility. Among overloads, one with a parameter of type
      * {@code Object} is the last choice.
      *
+     * @param target the object to call
+     * @param name the method's name
+     * @param arguments which select among overloads
+     * @return its result
      * @throws ReflectiveOperationException if there is no such method, or if it throws
      */
     public static @Nullable Object call(Object target, String name, @Nullable Object... arguments)
@@ -85,7 +115,15 @@ public final class Reflection {
         return method.invoke(target, arguments);
     }
 
-    /** Like {@link #call}, but a null result is a failure too. */
+    /**
+     * Like {@link #call}, but a null result is a failure too.
+     *
+     * @param target the object to call
+     * @param name the method's name
+     * @param arguments which select among overloads
+     * @return its result
+     * @throws ReflectiveOperationException if there is no such method, or if it throws or returns null
+     */
     public static Object get(Object target, String name, @Nullable Object... arguments)
             throws ReflectiveOperationException {
         Object result = call(target, name, arguments);
@@ -95,7 +133,14 @@ public final class Reflection {
         return result;
     }
 
-    /** Like {@link #call}, but returns null if the target is null, has no such method, or throws. */
+    /**
+     * Like {@link #call}, but returns null if the target is null, has no such method, or throws.
+     *
+     * @param target the object to call
+     * @param name the method's name
+     * @param arguments which select among overloads
+     * @return its result, or null
+     */
     public static @Nullable Object tryCall(@Nullable Object target, String name, @Nullable Object... arguments) {
         Method method = target == null ? null : accepting(target, name, arguments);
         try {
@@ -105,12 +150,24 @@ public final class Reflection {
         }
     }
 
-    /** The accessible fields of a class, followed by those of its superclasses. */
+    /**
+     * The accessible fields of a class, followed by those of its superclasses.
+     *
+     * @param type any class
+     * @return the same list at every call
+     */
     public static List<Field> fields(Class<?> type) {
         return FIELDS.get(type);
     }
 
-    /** Finds an object's field, whatever its visibility. */
+    /**
+     * Finds an object's field, whatever its visibility.
+     *
+     * @param target the object
+     * @param name the field's name
+     * @return the accessible field
+     * @throws NoSuchFieldException if it has none
+     */
     public static Field field(Object target, String name) throws NoSuchFieldException {
         for (Field field : fields(target.getClass())) {
             if (field.getName().equals(name)) {
@@ -120,12 +177,24 @@ public final class Reflection {
         throw new NoSuchFieldException(target.getClass().getName() + '.' + name);
     }
 
-    /** Reads an object's field, whatever its visibility. */
+    /**
+     * Reads an object's field, whatever its visibility.
+     *
+     * @param target the object
+     * @param name the field's name
+     * @return its value
+     * @throws ReflectiveOperationException if it has no such field
+     */
     public static @Nullable Object read(Object target, String name) throws ReflectiveOperationException {
         return field(target, name).get(target);
     }
 
-    /** Copies the non-null elements of a collection or values of a map. A null container has none. */
+    /**
+     * Copies the non-null elements of a collection or values of a map. A null container has none.
+     *
+     * @param container a collection, a map or null
+     * @return a new list
+     */
     public static List<Object> elements(@Nullable Object container) {
         List<Object> elements = new ArrayList<>();
         if (container != null) {
