@@ -13,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
  * every event at once and may lose a send without an ack or nack. Called by several threads, never inside a transaction.
  */
 @NullMarked
-@FunctionalInterface
 public interface Destination {
 
     /** The capacity of a destination that buffers whatever it is given. */

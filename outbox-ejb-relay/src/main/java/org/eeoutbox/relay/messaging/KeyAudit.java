@@ -125,7 +125,7 @@ public final class KeyAudit {
     public List<IgnoredKey> ignored(
             List<ChannelProperties> connected, List<String> local, List<BrokerBinding> bindings) {
         Map<String, List<ChannelProperties>> users = byConnector(connected);
-        users.keySet().forEach(connector -> addConnector(connector, users.get(connector), connected, bindings));
+        users.forEach((connector, channels) -> addConnector(connector, channels, connected, bindings));
         for (String connector : KAFKA_CONNECTORS) {
             if (!users.containsKey(connector)
                     && connectorKeys.stream().noneMatch(each -> each.value().equals(connector))) {
