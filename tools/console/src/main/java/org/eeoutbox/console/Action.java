@@ -67,6 +67,11 @@ enum Action implements Route {
         return isBulk() || this == ERASE || this == ERASE_EVENT || this == REPROCESS;
     }
 
+    /** Whether a form may run twice. A reveal changes nothing, and the others match only what was quarantined before their preview. */
+    boolean isRepeatable() {
+        return this == REVEAL || this == REPUBLISH_ALL || this == DISCARD_ALL;
+    }
+
     boolean isIrreversible() {
         return Set.of(DISCARD, DISCARD_ALL, ERASE, ERASE_EVENT, RESTART_SEQUENCES, REPROCESS)
                 .contains(this);

@@ -1,6 +1,9 @@
 package org.eeoutbox.console;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.eeoutbox.operations.AuditEntry;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
 record ActionPages(Backend backend, HtmlResponse html, Action action) {
@@ -10,15 +13,25 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
 
     void ask(Parameters in) {
         describe(in);
+        stampForms();
         lookUpEvent(in);
         html.finish(200, "action");
     }
 
-    void submit(Parameters given) {
+    /** {@code shownAt} is empty if a script has built the request without a form. */
+    void submit(Parameters given, Optional<Instant> shownAt) {
         describe(given);
         try {
+            Optional<AuditEntry> earlier =
+                    shownAt.flatMap(time -> new Submission(action, given, time).earlierRun(backend.inspection));
+            Instant now = stampForms();
+            if (earlier.isPresent()) {
+                html.put("actions", List.of(earlier.get()));
+                html.finish(200, "repeated");
+                return;
+            }
             boolean preview = given.flag("dryRun");
-            Parameters in = preview && action.isBulk() ? untilNow(given) : given;
+            Parameters in = preview && action.isBulk() ? until(now, given) : given;
             describe(in);
             lookUpEvent(in);
             html.put("preview", preview);
@@ -39,9 +52,15 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
         }
     }
 
-    /** Events that arrive after the count must not join the operation that the operator confirms. */
-    private Parameters untilNow(Parameters in) {
+    /** Gives the page's forms the time that a {@link Submission} needs, and returns it. */
+    private Instant stampForms() {
         Instant now = backend.inspection.overview().at();
+        html.put(Submission.FIELD, now.toString());
+        return now;
+    }
+
+    /** Events that arrive after the count must not join the operation that the operator confirms. */
+    private static Parameters until(Instant now, Parameters in) {
         return in.time("until").filter(now::isAfter).isPresent() ? in : in.with("until", now.toString());
     }
 

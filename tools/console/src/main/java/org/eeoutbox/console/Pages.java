@@ -1,8 +1,10 @@
 package org.eeoutbox.console;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.operations.OutboxInspection;
 
@@ -101,8 +103,10 @@ final class Pages implements Frontend {
             Map<String, String> values = RequestReader.form(exchange.request);
             Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
             html.put("expected", values.remove("expected"));
+            Optional<Instant> shownAt = new Parameters(values).time(Submission.FIELD);
+            html.put(Submission.FIELD, values.remove(Submission.FIELD));
             Parameters in = new Parameters(values).checkedFor(action);
-            pages(action, in).submit(in);
+            pages(action, in).submit(in, shownAt);
         } else {
             Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(action);
             pages(action, in).ask(in);

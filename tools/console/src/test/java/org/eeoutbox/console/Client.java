@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.FormElement;
@@ -100,11 +101,16 @@ final class Client {
 
     /** Submits the page's first form, with some fields changed. */
     Reply submit(Reply page, Map<String, String> changes) {
+        return submit(page, changes, UnaryOperator.identity());
+    }
+
+    /** Submits it to another address, as a load balancer may. */
+    Reply submit(Reply page, Map<String, String> changes, UnaryOperator<String> address) {
         FormElement form = page.html().expectForm("form[method=post]");
         Map<String, String> fields = new HashMap<>();
         form.formData().forEach(field -> fields.put(field.key(), field.value()));
         fields.putAll(changes);
-        return send(form(form.attr("action"), fields));
+        return send(form(address.apply(form.attr("action")), fields));
     }
 
     Reply send(HttpRequest.Builder request) {

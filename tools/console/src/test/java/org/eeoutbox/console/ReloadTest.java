@@ -1,0 +1,133 @@
+package org.eeoutbox.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A reload, like a second click, sends the last form again. */
+class ReloadTest extends EmbeddedConsole {
+
+    private static final String REPEATED = "has already run";
+
+    /** Follows an action's pages up to the form that makes the change. */
+    private static Reply lastForm(String url, Map<String, String> fields) {
+        Reply page = OPERATOR.get(url);
+        while (page.html().selectFirst("form[action*=/reveal], form.card:has([name=dryRun]):not(details form)")
+                != null) {
+            page = OPERATOR.submit(page, fields);
+        }
+        return page;
+    }
+
+    private static Reply reprocessing(UUID event, String consumer) {
+        return lastForm("reprocess?id=" + event + "&consumer=" + consumer, REASON);
+    }
+
+    /** Removes the waiting events, as a relay that delivers them would, and returns their channels. */
+    private static List<String> deliver() {
+        List<String> channels = TABLES.sql("SELECT channel FROM outbox_waiting");
+        TABLES.sql("DELETE FROM outbox_waiting");
+        return channels;
+    }
+
+    @Test
+    void aReloadOnAnyNodeDoesNotReprocessAgain() {
+        AggregatePagesTest.parkOrder42();
+        Reply preview = reprocessing(Tables.PUBLISHED, "shipping");
+        OPERATOR.submit(preview, REASON);
+        assertThat(deliver()).containsExactly("orders@shipping");
+
+        Reply reloaded = OPERATOR.submit(preview, REASON);
+        Reply elsewhere = OPERATOR.submit(preview, REASON, action -> action.replace("/shop/", "/filtered/"));
+
+        assertThat(deliver()).isEmpty();
+        for (Reply page : List.of(reloaded, elsewhere)) {
+            assertThat(page.text()).contains(REPEATED, "will process event " + Tables.PUBLISHED, Tables.MARKUP);
+            assertThat(page.html().select("x-text")).isEmpty();
+        }
+
+        String again = reloaded.html().expectFirst("a:contains(Start again)").attr("href");
+        OPERATOR.submit(lastForm(again, REASON), REASON);
+        assertThat(deliver()).containsExactly("orders@shipping");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REVEAL")
+    void noActionRunsTwice(Action action) {
+        if (action == Action.RESUME) {
+            TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
+        } else if (action == Action.REPROCESS) {
+            TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
+        }
+        // An erasure redacts this reason, which contains the aggregate's ID.
+        Map<String, String> fields =
+                action == Action.ERASE ? Map.of("reason", Tables.MARKUP, "includeUnpublished", "true") : REASON;
+        Reply form = lastForm(url(action), fields);
+        assertThat(OPERATOR.submit(form, fields).html().select(".notice.ok")).hasSize(1);
+        List<String> audited = TABLES.audited();
+        // Gives the action something to do again.
+        deliver();
+        TABLES.quarantineUnordered(1);
+
+        Reply reloaded = OPERATOR.submit(form, fields);
+
+        assertThat(reloaded.status()).isEqualTo(200);
+        assertThat(reloaded.text()).containsAnyOf(REPEATED, "Finished: 0 of 0");
+        assertThat(TABLES.audited()).isEqualTo(audited);
+        assertThat(deliver()).isEmpty();
+        assertThat(TABLES.sql("SELECT id FROM outbox_quarantine WHERE sequence IS NULL"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aReloadedBulkActionSparesAnEventThatHasFailedAgain() {
+        Reply form = lastForm("republish-all", REASON);
+        OPERATOR.submit(form, REASON);
+        TABLES.reset();
+        TABLES.sql("UPDATE outbox_quarantine SET occurred_at = '2020-01-01T00:00:00Z'");
+
+        assertThat(OPERATOR.submit(form, REASON).text()).contains("Finished: 0 of 0");
+        assertThat(TABLES.audited()).isEmpty();
+    }
+
+    @Test
+    void formsInSeveralTabsMayShareAReason() {
+        TABLES.quarantineUnordered(2);
+        TABLES.processed(Tables.MARKUP, "billing", Tables.PUBLISHED);
+        TABLES.processed(Tables.MARKUP, "shipping", Tables.PUBLISHED);
+        TABLES.processed("orders", "mail", Tables.PUBLISHED);
+        List<String> unordered = TABLES.sql("SELECT id FROM outbox_quarantine WHERE sequence IS NULL");
+        List<Reply> tabs = List.of(
+                reprocessing(Tables.PUBLISHED, "billing"),
+                reprocessing(Tables.PUBLISHED, "shipping"),
+                OPERATOR.get("discard?id=" + unordered.get(0)),
+                OPERATOR.get("discard?id=" + unordered.get(1)),
+                OPERATOR.get(url(Action.PAUSE)),
+                OPERATOR.get("pause?channel=orders"));
+
+        tabs.forEach(tab -> OPERATOR.submit(tab, REASON));
+
+        assertThat(TABLES.audited()).containsExactly("reprocess", "reprocess", "discard", "discard", "pause", "pause");
+    }
+
+    @Test
+    void eachRequestOfAScriptRuns() {
+        AggregatePagesTest.parkOrder42();
+        Parameters in = valid(Action.REPROCESS).with("consumer", "shipping");
+
+        for (int i = 0; i < 2; i++) {
+            Reply page = OPERATOR.send(
+                    OPERATOR.form("reprocess", in.with("csrf", token()).values()));
+            assertThat(page.text()).contains("will process event");
+            assertThat(deliver()).containsExactly("orders@shipping");
+            assertThat(OPERATOR.api("reprocess", in.values()).status()).isEqualTo(200);
+            assertThat(deliver()).containsExactly("orders@shipping");
+        }
+    }
+}
