@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
- * {@code name.label}, {@code state.text}, and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
+ * {@code name.label}, {@code state.text}, {@code text.traceParts},
+ * and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -105,6 +106,8 @@ final class Templates {
                 return (value, key) -> encode(value);
             } else if (name.equals("label")) {
                 return (value, key) -> label(value.toString());
+            } else if (context instanceof String && name.equals("traceParts")) {
+                return (value, key) -> TracePart.split((String) value);
             } else if (context instanceof IncomingStatus.State && name.equals("text")) {
                 return (value, key) -> ((IncomingStatus.State) value).text();
             } else if (context instanceof AggregateKey && name.equals("query")) {
