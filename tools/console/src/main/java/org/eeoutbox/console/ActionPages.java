@@ -35,6 +35,10 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
             describe(in);
             lookUpEvent(in);
             html.put("preview", preview);
+            if (!preview && action != Action.REVEAL) {
+                // The change is about to outdate the counts.
+                html.put("dashboard", null);
+            }
             Record result = new Actions(backend).run(action, in, progress -> {
                 html.putAll(progress);
                 html.append(200, "progress");
@@ -52,11 +56,12 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
         }
     }
 
-    /** Gives the page's forms the time that a {@link Submission} needs, and returns it. */
+    /** Gives the page's forms the time that a {@link Submission} needs, and returns it. The same query counts the trouble. */
     private Instant stampForms() {
-        Instant now = backend.inspection.overview().at();
-        html.put(Submission.FIELD, now.toString());
-        return now;
+        Queries.Channels overview = new Queries(backend).overview();
+        html.put("dashboard", Dashboard.of(overview));
+        html.put(Submission.FIELD, overview.at().toString());
+        return overview.at();
     }
 
     /** Events that arrive after the count must not join the operation that the operator confirms. */

@@ -20,6 +20,7 @@ final class HtmlResponse {
         put("mayRead", exchange.mayRead());
         put("operator", exchange.isOperator());
         put("page", "error");
+        put("dashboard", null);
         put("storeQuery", "");
         put("storeAnd", "");
     }

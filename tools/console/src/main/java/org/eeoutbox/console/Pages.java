@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.operations.OutboxInspection;
 
 /** The HTML routes. */
@@ -55,7 +56,12 @@ final class Pages implements Frontend {
         try {
             Record result = new Queries(store).run(query, in);
             html.putAll(result);
-            html.put("chartData", query == Query.OVERVIEW ? JsonText.write(result) : null);
+            if (result instanceof Queries.Channels overview) {
+                html.put("chartData", JsonText.write(overview));
+                html.put("dashboard", Dashboard.of(overview));
+            } else {
+                countTrouble(store);
+            }
             html.finish(200, query.path());
         } catch (RuntimeException e) {
             HttpError error = HttpError.of(e);
@@ -70,6 +76,15 @@ final class Pages implements Frontend {
         }
     }
 
+    /** A page that the database could serve must not fail for the counts in its navigation. */
+    private void countTrouble(Backend store) {
+        try {
+            html.put("dashboard", Dashboard.of(new Queries(store).overview()));
+        } catch (OutboxStoreException reportedByTheOverview) {
+            html.put("dashboard", null);
+        }
+    }
+
     /** Opens the only match, lists several, or explains why there may be none. */
     private void search(Parameters given, int statusWithoutMatch) {
         html.put("page", Query.SEARCH.path());
@@ -78,7 +93,9 @@ final class Pages implements Frontend {
         Search found;
         try {
             Parameters in = Search.inTenantsStore(backend, given);
-            found = Search.run(new StoreChoice(backend, html).choose(Query.SEARCH, in), in);
+            Backend store = new StoreChoice(backend, html).choose(Query.SEARCH, in);
+            found = Search.run(store, in);
+            countTrouble(store);
         } catch (OutboxOperationException noSuchTenantOrStore) {
             found = new Search(List.of(), List.of(), List.of(String.valueOf(noSuchTenantOrStore.getMessage())));
         }

@@ -109,7 +109,7 @@ record Queries(Backend backend) {
         });
     }
 
-    private Channels overview() {
+    Channels overview() {
         Overview overview = backend.inspection.overview();
         Map<String, RelayStatus.Channel> node = backend.relay.channels();
         return new Channels(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
- * {@code name.label}, {@code state.text}, {@code text.traceParts},
+ * {@code name.label}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
  * and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
@@ -76,6 +76,15 @@ final class Templates {
         return age.toSeconds() >= 2 ? age.toSeconds() + " s" : age.toMillis() + " ms";
     }
 
+    static String relative(Instant time, Instant now) {
+        Duration distance = Duration.between(time, now).abs();
+        if (distance.toSeconds() < 2) {
+            return "just now";
+        }
+        String text = distance.toDays() >= 2 ? distance.toDays() + " days" : age(distance);
+        return time.isAfter(now) ? "in " + text : text + " ago";
+    }
+
     private static String encode(Object value) {
         return URLEncoder.encode(value.toString(), UTF_8);
     }
@@ -106,6 +115,8 @@ final class Templates {
                 return (value, key) -> encode(value);
             } else if (name.equals("label")) {
                 return (value, key) -> label(value.toString());
+            } else if (context instanceof Instant && name.equals("relative")) {
+                return (value, key) -> relative((Instant) value, Instant.now());
             } else if (context instanceof String && name.equals("traceParts")) {
                 return (value, key) -> TracePart.split((String) value);
             } else if (context instanceof IncomingStatus.State && name.equals("text")) {

@@ -96,7 +96,9 @@ class KafkaParkingIT {
 
         try (Browser browser = new Browser()) {
             browser.logIn(console, "admin", Client.PASSWORD);
-            assertThat(browser.text("main")).contains("orders@billing has 1 quarantined event");
+            assertThat(browser.text("main")).contains("1 quarantined event");
+            assertThat(browser.text("tbody:has(a.bad) th")).isEqualTo("orders");
+            assertThat(browser.text(".consumer:has(a.bad) th")).isEqualTo("billing");
             browser.type("id", original);
             browser.activate("Find");
             browser.check("parked-original");

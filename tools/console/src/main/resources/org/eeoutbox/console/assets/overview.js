@@ -4,12 +4,14 @@
 const REFRESH_MILLIS = 5000;
 const TIMEOUT_MILLIS = 30000;
 const SAMPLES = 60;
-const HEIGHT = 200;
+const HEIGHT = 150;
 const COLORS = ["#5c7cfa", "#12a58a", "#e8890c", "#c255d6", "#e64980", "#1098ad"];
 
 const byId = (id) => document.getElementById(id);
 const theme = (name) => () => getComputedStyle(document.body).getPropertyValue(name);
 const clock = (seconds) => new Date(seconds * 1000).toISOString().slice(11, 19);
+// A consumer's parked events are on a channel named like orders@billing.
+const title = ({ name }) => name.replace("@", " › ");
 const charts = new Map();
 // The tables keep no history of the oldest pending event's age, so this page collects it: time -> channel -> seconds.
 const pendingAges = new Map();
@@ -61,9 +63,9 @@ function draw(overview) {
   [...pendingAges.keys()].filter((time) => time < times[0]).forEach((time) => pendingAges.delete(time));
 
   const sampled = (figure) =>
-    relayed.map(({ status, node, color }) => ({ label: status.name, color, values: node.samples.map((sample) => sample[figure]) }));
+    relayed.map(({ status, node, color }) => ({ label: title(status), color, values: node.samples.map((sample) => sample[figure]) }));
   const pending = channels.map(({ status, color }) => ({
-    label: `${status.name}, pending`,
+    label: `${title(status)}, pending`,
     color,
     dash: [5, 5],
     values: times.map((time) => pendingAges.get(time)?.get(status.name) ?? null),
@@ -72,16 +74,24 @@ function draw(overview) {
   plot("lag", times, [...sampled("lag"), ...pending.filter((line) => line.values.some(Boolean))]);
 }
 
+// Keeps the focus, and how far the tables are scrolled.
+function replace(old, fresh) {
+  const identity = (element) => element?.href ?? element?.getAttribute("aria-label");
+  const focused = identity(old.querySelector(":focus"));
+  const offsets = [...old.querySelectorAll(".scroll")].map((table) => table.scrollLeft);
+  old.replaceWith(fresh);
+  fresh.querySelectorAll(".scroll").forEach((table, index) => (table.scrollLeft = offsets[index] ?? 0));
+  [...fresh.querySelectorAll("a, .scroll")].find((element) => identity(element) === focused)?.focus({ preventScroll: true });
+}
+
 async function update() {
   const response = await fetch(location.origin + location.pathname + location.search, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
-  const fresh = new DOMParser().parseFromString(await response.text(), "text/html").getElementById("live");
-  if (!fresh) {
+  const page = new DOMParser().parseFromString(await response.text(), "text/html");
+  if (!page.getElementById("live")) {
     throw new Error(`The response (${response.status}) is not the overview`);
   }
-  const focused = byId("live").querySelector("a:focus")?.href;
-  byId("live").replaceWith(fresh);
-  [...fresh.querySelectorAll("a")].find((link) => link.href === focused)?.focus({ preventScroll: true });
-  draw(JSON.parse(fresh.dataset.overview));
+  ["navigation", "notices", "live"].forEach((id) => replace(byId(id), page.getElementById(id)));
+  draw(JSON.parse(byId("live").dataset.overview));
 }
 
 async function refresh() {

@@ -1,0 +1,99 @@
+package org.eeoutbox.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.eeoutbox.console.Client.Reply;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OverviewTest extends EmbeddedConsole {
+
+    /** Billing has quarantined 15 events. In the order of names, orders-eu stands between orders and its consumers. */
+    @BeforeEach
+    void parkEvents() {
+        TABLES.quarantineUnordered(14);
+        TABLES.park("orders@billing", "1");
+        for (String channel : List.of("orders", "orders-eu", "orders@" + Tables.MARKUP, "refunds@mail")) {
+            TABLES.sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", channel);
+        }
+    }
+
+    @Test
+    void consumersStandUnderTheirChannel() {
+        Reply reply = OPERATOR.get("");
+        Document page = reply.html();
+
+        assertThat(page.select("[aria-label=Channels] tbody"))
+                .map(group -> group.select("th").eachText())
+                .containsExactly(
+                        List.of("orders", Tables.MARKUP, "billing"), List.of("orders-eu"), List.of("refunds", "mail"));
+        assertThat(page.select("[aria-label=Channels] tr"))
+                .map(row -> row.children().stream()
+                        .mapToInt(cell -> cell.hasAttr("colspan") ? Integer.parseInt(cell.attr("colspan")) : 1)
+                        .sum())
+                .containsOnly(8);
+        assertThat(reply.text()).doesNotContain("@");
+        assertThat(page.select("x-text")).isEmpty();
+        assertThat(page.select(".charts, .channels").get(0).className()).isEqualTo("charts");
+    }
+
+    @Test
+    void troubleHasAColourAndLeadsToItsEvents() {
+        Document page = VIEWER.get("").html();
+
+        assertThat(page.select("td .badge.bad").eachText()).containsExactly("15");
+        assertThat(page.select(".notice.bad:not([hidden])").text()).startsWith("15 quarantined events");
+        assertThat(VIEWER.get(page.expectFirst("td a.bad").attr("href")).html().select("tbody tr"))
+                .hasSize(15);
+    }
+
+    @Test
+    void theNavigationCountsTroubleOnEveryPage() {
+        TABLES.sql("UPDATE outbox_channel SET paused_since = NOW() WHERE channel = 'orders-eu'");
+        for (String path : List.of("", "audit", "search?id=none", "pause?channel=orders")) {
+            assertThat(OPERATOR.get(path).html().select("nav a:has(.badge)").eachText())
+                    .as(path)
+                    .containsExactly("Overview 2", "Quarantine 15");
+        }
+
+        TABLES.sql("UPDATE outbox_channel SET paused_since = NULL");
+        Route.names("quarantine blocked").forEach(table -> TABLES.sql("DELETE FROM outbox_" + table));
+        assertThat(VIEWER.get("audit").html().select("nav .badge")).isEmpty();
+    }
+
+    @Test
+    void aPageWorksWithoutTheCounts() {
+        TABLES.sql("ALTER TABLE outbox_blocked RENAME TO moved");
+        try {
+            Reply page = VIEWER.get("audit");
+            assertThat(page.status()).isEqualTo(200);
+            assertThat(page.html().select("nav .badge")).isEmpty();
+        } finally {
+            TABLES.sql("ALTER TABLE moved RENAME TO outbox_blocked");
+        }
+    }
+
+    @Test
+    void timesAreRelativeToo() {
+        TABLES.sql("UPDATE outbox_quarantine SET quarantined_at = DATEADD(HOUR, -84, NOW())");
+
+        for (String path : List.of("events", "quarantine", "event?id=" + Tables.POISON)) {
+            assertThat(VIEWER.get(path).html().select("time").eachAttr("data-relative"))
+                    .as(path)
+                    .contains("3 days ago");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT1S, just now", "PT-1S, just now", "PT-90S, 90 s ago", "PT-47H, 47 h ago", "PT5M, in 5 min"})
+    void aRelativeTimeIsRounded(Duration offset, String text) {
+        assertThat(Templates.relative(Instant.EPOCH.plus(offset), Instant.EPOCH))
+                .isEqualTo(text);
+    }
+}
