@@ -3,11 +3,12 @@ package org.eeoutbox.relay.engine;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
- * Whose events leave one after the other: an aggregate's, or an unordered event by itself. An aggregate's replayed events
- * and its scheduled ones stand in nobody's way, and keep their order among themselves.
+ * Whose events leave one after the other: an aggregate's, or an unordered event by itself. An aggregate's replayed events,
+ * its scheduled ones and its requests to reprocess stand in nobody's way, and keep their order among themselves.
  *
  * @param event its id if it is by itself; else {@code null}, as the others are for that
  */
@@ -16,7 +17,8 @@ record Chain(UUID event, Kind kind, String aggregateType, String aggregateId) {
     enum Kind {
         SEQUENCED,
         REPLAYED,
-        SCHEDULED
+        SCHEDULED,
+        REQUESTED
     }
 
     boolean isOfOne() {
@@ -28,6 +30,9 @@ record Chain(UUID event, Kind kind, String aggregateType, String aggregateId) {
         OutboxMessage message = event.message();
         if (event.sequence().isPresent()) {
             return of(claimed.isReplay() ? Kind.REPLAYED : Kind.SEQUENCED, message);
+        }
+        if (ReprocessRequest.isMarked(message.headers())) {
+            return of(Kind.REQUESTED, message);
         }
         return message.availableAt().isPresent()
                 ? of(Kind.SCHEDULED, message)

@@ -67,6 +67,43 @@ abstract class ParkingContract extends ReservationContract {
     }
 
     @Test
+    void aRunningRequestHoldsBackOnlyTheLaterRequestsOfItsAggregate() throws SQLException {
+        ShardId shard = new ShardId(BILLING, OutboxTables.SHARD);
+        List<UUID> requests = new ArrayList<>(List.of(request("a", 1), request("a", 2)));
+        Claim claim = relay().claim(shard, LIMITS).orElseThrow();
+        Claimed call = claim.events().get(0);
+        claim.settle(new Outcome(List.of(), List.of(running(call, Duration.ofHours(1)))));
+        requests.add(request("a", 3));
+        UUID other = request("b", 1);
+
+        assertThat(dueIn(shard)).containsExactly(other);
+
+        // Its node has died.
+        tables.execute("UPDATE outbox_waiting SET available_at = CURRENT_TIMESTAMP WHERE error_kind = 'running'");
+        assertThat(dueIn(shard)).containsExactly(other, requests.get(0));
+
+        relay().settle(shard, Outcome.published(List.of(call)));
+        assertThat(dueIn(shard)).containsExactly(requests.get(1), requests.get(2), other);
+    }
+
+    private UUID request(String aggregateId, long sequence) throws SQLException {
+        UUID event = tables.published(Event.of(aggregateId, sequence), "2020-01-01T00:00:00Z")
+                .id();
+        tables.execute("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " VALUES ('orders', 'billing', FALSE, CURRENT_TIMESTAMP)");
+        String explanation = operations.reprocess(event, "billing", WHY).explanation();
+        tables.execute("DELETE FROM outbox_consumer");
+        assertThat(explanation).contains("The request is event ");
+        return UUID.fromString(explanation.replaceAll(".*The request is event (\\S+) .*", "$1"));
+    }
+
+    private List<UUID> dueIn(ShardId shard) {
+        try (Claim claim = relay().claim(shard, LIMITS).orElseThrow()) {
+            return claim.events().stream().map(each -> each.event().id()).toList();
+        }
+    }
+
+    @Test
     void anAggregateIsHeldUntilItsParkedEventsAreDeliveredInOrder() {
         assertThat(holds(HELD)).isFalse();
         UUID first = park(BILLING, ID, "1");

@@ -2,33 +2,49 @@ package org.eeoutbox.jpa.store.relay;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.store.BlockedAggregates;
+import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * Keeps a scheduled event from overtaking an earlier one of its aggregate whose call has outlasted its claim. That one blocks
- * nothing, and its reservation has replaced its due time, so another node would take the later one at once.
+ * Keeps a scheduled event, or a request to reprocess, from overtaking an earlier one of its aggregate whose call has outlasted
+ * its claim. That one blocks nothing, and its reservation has replaced its due time, so another node would take the later one
+ * at once.
+ *
+ * @param aggregates those whose scheduled events have to wait
+ * @param requests the running requests, by id
  */
-record RunningCalls(Set<BlockedAggregates.Key> aggregates) {
+record RunningCalls(Set<Key> aggregates, Map<UUID, Key> requests) {
 
     /** Reservations end within twice the longest hold and ten seconds. The rest allows for nodes with other settings. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
+    private static final String IS_REQUEST = "format = " + ReprocessRequest.FORMAT;
+
     /** Asks the database only if a claim's due rows include one that might have to wait. */
     static RunningCalls find(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
-        if (due.stream().noneMatch(Row::isDelayed)) {
-            return new RunningCalls(Set.of());
-        }
-        Set<BlockedAggregates.Key> running = new HashSet<>(sql.list(
-                BlockedAggregates.Key::of,
+        return new RunningCalls(
+                due.stream().anyMatch(Row::isDelayed) ? aggregates(sql, shard, maxHold, due) : Set.of(),
+                due.stream().anyMatch(RunningCalls::isRequest) ? requests(sql, shard) : Map.of());
+    }
+
+    private static Set<Key> aggregates(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
+        Set<Key> running = new HashSet<>(sql.list(
+                Key::of,
                 "SELECT aggregatetype, aggregateid FROM outbox_waiting WHERE channel = ? AND shard = ?"
                         + " AND available_at > CURRENT_TIMESTAMP AND available_at <= "
                         + sql.syntax().later() + " AND reason = '" + Waiting.RUNNING + "' AND sequence IS NULL"
@@ -40,19 +56,51 @@ record RunningCalls(Set<BlockedAggregates.Key> aggregates) {
         due.stream()
                 .filter(row -> Waiting.RUNNING.equals(row.reason()) && !row.isOrdered())
                 .forEach(row -> running.add(row.aggregate()));
-        return new RunningCalls(running);
+        return running;
+    }
+
+    /** Includes those whose reservation has ended, so that a request whose node died is retried first. */
+    private static Map<UUID, Key> requests(Sql sql, ShardId shard) throws SQLException {
+        Map<UUID, Key> running = new HashMap<>();
+        sql.forEach(
+                row -> running.put(sql.uuid(row, "id"), Key.of(row)),
+                "SELECT id, aggregatetype, aggregateid FROM outbox_waiting WHERE channel = ? AND shard = ?"
+                        + " AND available_at IS NOT NULL AND error_kind = '" + Failed.RUNNING + "' AND " + IS_REQUEST,
+                shard.channel(),
+                shard.shard());
+        return running;
+    }
+
+    private static boolean isRequest(Row row) {
+        return ReprocessRequest.isMarked(row.event().message().headers());
     }
 
     boolean holdsBack(Row row) {
-        return row.isDelayed() && aggregates.contains(row.aggregate());
+        if (row.isDelayed()) {
+            return aggregates.contains(row.aggregate());
+        }
+        return requests.containsValue(row.aggregate())
+                && isRequest(row)
+                && !requests.containsKey(row.event().id());
     }
 
-    /** {@link #holdsBack} as a condition on outbox_waiting. There must be an aggregate. */
+    /** {@link #holdsBack} as a condition on outbox_waiting. There must be a running call. */
     Fragment heldBack() {
+        List<Fragment> kinds = new ArrayList<>();
+        if (!aggregates.isEmpty()) {
+            kinds.add(Fragment.of("reason = '" + Waiting.DELAYED + "'").and(anyOf(aggregates)));
+        }
+        if (!requests.isEmpty()) {
+            kinds.add(Fragment.of(IS_REQUEST + " AND COALESCE(error_kind, '') <> '" + Failed.RUNNING + "'")
+                    .and(anyOf(requests.values())));
+        }
+        return Fragment.join(" OR ", kinds);
+    }
+
+    private static Fragment anyOf(Collection<Key> aggregates) {
         List<Fragment> keys = aggregates.stream()
                 .map(key -> AggregateClause.of(key.type(), key.id()))
                 .toList();
-        return Fragment.of("reason = '" + Waiting.DELAYED + "'")
-                .and(Fragment.join(" OR ", keys).parenthesized());
+        return Fragment.join(" OR ", keys).parenthesized();
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -124,6 +125,41 @@ abstract class ReprocessContract extends Deployed {
 
         assertThat(newEffects()).containsExactly("billing 1");
         assertThat(find(EventState.PUBLISHED, BILLING)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry", "park"})
+    void anAggregatesRequestsRunInTheOrderInWhichTheyWereMade(String onFailure) throws SQLException {
+        deploy(Source.LOCAL, onFailure);
+        List<Integer> order = List.of(7, 8, 9, 10, 11, 12, 6, 5, 4, 3, 2, 1);
+        List<UUID> ids =
+                fire(order.stream().sorted().map(ReprocessContract::placed).toArray());
+        newEffects();
+        stopNodes();
+        List<Integer> calls = new CopyOnWriteArrayList<>();
+        Shop.billing = event -> calls.add(event.quantity());
+
+        order.forEach(quantity -> reprocess(ids.get(quantity - 1), "billing"));
+        startNode();
+        startNode();
+
+        assertThat(newEffects()).hasSize(12);
+        assertThat(calls).isEqualTo(order);
+    }
+
+    @Test
+    void aRequestThatFailsLetsTheLaterOnesPass() throws SQLException {
+        deploy(Source.LOCAL, "retry");
+        List<UUID> ids = fire(placed(1), placed(2), placed(3));
+        newEffects();
+        stopNodes();
+        rejectQuantity(1);
+
+        ids.forEach(id -> reprocess(id, "billing"));
+        startNode();
+
+        assertThat(newEffects()).containsExactlyInAnyOrder("billing 2", "billing 3");
+        assertThat(find(EventState.QUARANTINED, BILLING)).hasSize(1);
     }
 
     @Test
