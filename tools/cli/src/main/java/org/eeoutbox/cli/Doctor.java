@@ -62,7 +62,7 @@ final class Doctor {
                 attempt(from(
                         2,
                         () -> diagnostics.isGranted(sql, "SELECT", "outbox_event")
-                                ? new UnreadCheck(sql).run(overview.get())
+                                ? new UnreadCheck(sql, diagnostics).run(overview.get())
                                 : List.of(Finding.skipped(
                                         "This user lacks the privilege to read events.",
                                         "Run 'outboxctl doctor' as a user with the operator role.")))));

@@ -5,10 +5,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.Overview;
@@ -17,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds events that no relay reads. */
 @NullMarked
-record UnreadCheck(Sql sql) {
+record UnreadCheck(Sql sql, Diagnostics diagnostics) {
 
     /** Five times Kafka Connect's default interval between offset commits, which cleanup waits for. */
     private static final Duration MAX_EXTERNAL_LAG = Duration.ofMinutes(5);
@@ -26,7 +32,8 @@ record UnreadCheck(Sql sql) {
 
     List<Finding> run(Overview overview) throws SQLException {
         List<Finding> findings = new ArrayList<>();
-        overview.channels().forEach(channel -> state(channel).ifPresent(findings::add));
+        Optional<Set<String>> offered = offered();
+        overview.channels().forEach(channel -> state(channel, offered).ifPresent(findings::add));
         for (String table : List.of("outbox_event", "outbox_waiting")) {
             findings.addAll(outsideShards(table));
         }
@@ -47,9 +54,20 @@ record UnreadCheck(Sql sql) {
         return findings;
     }
 
-    private static Optional<Finding> state(ChannelStatus channel) {
+    /** The channels of the consumers that relays have offered lately; empty if the tables cannot show that. */
+    private Optional<Set<String>> offered() throws SQLException {
+        if (!Migrations.has(sql, ConsumerTable.SCHEMA_VERSION)
+                || !diagnostics.isGranted(sql, "SELECT", "outbox_consumer")) {
+            return Optional.empty();
+        }
+        return Optional.of(ConsumerTable.running(sql).stream()
+                .map(consumer -> Parking.channel(consumer.channel(), consumer.name()))
+                .collect(Collectors.toSet()));
+    }
+
+    private static Optional<Finding> state(ChannelStatus channel, Optional<Set<String>> offered) {
         String problem = about(channel.name()) + channel.reason();
-        Optional<String> parked = ParkingChannel.parse(channel.name()).map(UnreadCheck::restoreConsumer);
+        Optional<String> parked = ParkingChannel.parse(channel.name()).map(name -> consumer(name, channel, offered));
         return switch (channel.state()) {
             case UNSERVED ->
                 Optional.of(
@@ -66,11 +84,7 @@ record UnreadCheck(Sql sql) {
                                         "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained.")));
             case DEGRADED ->
                 Optional.of(Finding.warning(
-                        problem,
-                        "List the events with 'outboxctl find' and 'outboxctl find --state waiting', which show the cause. Those that wait for a consumer or a tenant go on by themselves; repair, republish, skip or discard those that have failed."
-                                + parked.filter(any -> channel.quarantined().value() > 0)
-                                        .map(" "::concat)
-                                        .orElse("")));
+                        problem, findCause(channel) + parked.map(" "::concat).orElse("")));
             case EXTERNAL ->
                 channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
                         ? Optional.of(
@@ -87,9 +101,30 @@ record UnreadCheck(Sql sql) {
         return ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
     }
 
+    private static String findCause(ChannelStatus channel) {
+        String find = "'outboxctl find --channel " + channel.name();
+        return channel.quarantined().value() > 0
+                ? find + "' shows the cause. Fix it and republish the events, or repair, skip or discard them."
+                : find + " --state waiting' shows the cause. Once that is fixed, the events go on by themselves.";
+    }
+
+    /** Suspects a rename only if the consumer is known to be missing, or if its events are late and it may be. */
+    private static String consumer(ParkingChannel parked, ChannelStatus channel, Optional<Set<String>> offered) {
+        String whose = "These events are parked for the consumer '" + parked.consumer() + "'.";
+        boolean late = channel.state() != ChannelStatus.State.DEGRADED;
+        if (offered.isEmpty()) {
+            return late ? whose + restoreConsumer(parked) : whose;
+        }
+        if (offered.get().contains(channel.name())) {
+            return late ? whose + " Check that its application runs, and that its calls succeed." : whose;
+        }
+        return whose + " No relay has offered that consumer in the last " + ConsumerTable.VALIDITY.toMinutes()
+                + " minutes." + (late || channel.quarantined().value() > 0 ? restoreConsumer(parked) : "");
+    }
+
     private static String restoreConsumer(ParkingChannel parked) {
-        return "These events are parked for the consumer '" + parked.consumer() + "'. Only a node with a relay, that"
-                + " consumer and outbox.consumer." + parked.channel() + ".on-failure=park retries them. If the"
+        return " Only a node with a relay, that consumer and outbox.consumer." + parked.channel()
+                + ".on-failure=park retries them. If the"
                 + " consumer was renamed, and has since got these events from a new group or a replay, restoring its name"
                 + " would repeat their effect. So first discard those that have taken effect; a waiting one needs 'skip'"
                 + " before 'discard'. For the rest, restore the name and the setting until the channel is drained, but keep"

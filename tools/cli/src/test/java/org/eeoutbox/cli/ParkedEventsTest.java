@@ -193,6 +193,33 @@ class ParkedEventsTest {
     }
 
     @Test
+    void doctorSuspectsNoRenameWhileTheConsumerRuns() throws SQLException {
+        sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " VALUES ('orders', 'billing', TRUE, NOW())");
+        sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
+                + " available_at = DATEADD(HOUR, -1, NOW())");
+        assertThat(run("doctor").out()).contains("overdue", "consumer 'billing'").doesNotContain("renamed");
+
+        change("skip --yes orders@billing order ann " + COPY);
+        Answer poison = run("doctor");
+        assertThat(poison.exitCode()).isEqualTo(1);
+        assertThat(poison.out())
+                .contains("Quarantined events: 1", "consumer 'billing'", "'outboxctl find --channel orders@billing'")
+                .doesNotContain("renamed", "first discard", "on-failure", "tenant");
+
+        sql.update("UPDATE outbox_consumer SET seen_at = DATEADD(HOUR, -1, NOW())");
+        assertThat(run("doctor").out()).contains("No relay has offered that consumer", "renamed");
+    }
+
+    @Test
+    void doctorSuspectsNoRenameOnTablesThatRecordNoConsumers() throws SQLException {
+        change("skip --yes orders@billing order ann " + COPY);
+        sql.update("DELETE FROM outbox_schema WHERE version > 5");
+
+        assertThat(run("doctor").out()).contains("Quarantined events: 1").doesNotContain("renamed");
+    }
+
+    @Test
     void doctorReportsUnknownTypesButNotSlowCalls() throws SQLException {
         sql.update("UPDATE outbox_waiting SET error_kind = 'unknown-type'");
         assertThat(run("doctor").out())
