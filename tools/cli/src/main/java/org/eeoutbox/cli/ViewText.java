@@ -41,7 +41,8 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
 
     private void aggregate(AggregateView view) {
         int count = view.events().size();
-        line("", name(view.aggregate()) + ": " + count + (count == 1 ? " event" : " events") + " in this database");
+        String total = count + (count == 1 ? " event" : " events") + " in this database";
+        line("", name(view.aggregate()) + ": " + (view.truncated() ? "showing " + count + " of its events" : total));
         for (AggregateView.Progress progress : view.progress()) {
             line(
                     EVENT,

@@ -163,6 +163,35 @@ class InspectTest {
         assertThat(run("inspect", "42").out()).contains("shipping, reprocessing: ", "OPS-19");
     }
 
+    @Test
+    void aDryRunNamesNoRequest() throws SQLException {
+        String command = "reprocess " + EVENT + " --consumer shipping --reason OPS-19";
+
+        assertThat(run((command + " --dry-run").split(" ")).out().replace(EVENT.toString(), "ID"))
+                .contains("will process event ID again")
+                .doesNotContainPattern("\\p{XDigit}{8}-");
+
+        String answer = run((command + " --yes").split(" ")).out();
+        assertThat(answer)
+                .contains("The request is event "
+                        + sql.strings("SELECT id FROM outbox_waiting").get(0));
+    }
+
+    @Test
+    void aListThatIsCutClaimsNoTotal() throws SQLException {
+        for (int sequence = 2; sequence <= 9; sequence++) {
+            UUID id = new UUID(1, sequence);
+            publish(id, "order");
+            sql.update("UPDATE outbox_published SET sequence = ? WHERE id = ?", sequence, id);
+        }
+
+        assertThat(run("inspect", "42", "--limit", "3").out())
+                .startsWith("order 42: showing ")
+                .contains("There are older events.")
+                .doesNotContain("events in this database");
+        assertThat(run("inspect", "42", "--limit", "9").out()).startsWith("order 42: 9 events in this database");
+    }
+
     private List<JsonObject> consumers() {
         return run("inspect", "42", "--output", "json")
                 .json()

@@ -58,12 +58,14 @@ public final class Reprocess {
     private final Sql sql;
     private final UUID id;
     private final String name;
+    private final boolean dryRun;
 
-    private Reprocess(Session session, UUID id, String consumer) {
+    private Reprocess(Session session, UUID id, String consumer, boolean dryRun) {
         this.session = session;
         this.sql = session.sql();
         this.id = id;
         this.name = consumer;
+        this.dryRun = dryRun;
     }
 
     /** Throws for a name that no consumer can have, and no audit row could hold. */
@@ -76,7 +78,7 @@ public final class Reprocess {
                     + " valid characters that are not all blank. Give the value of its @Idempotent.");
         }
         return Audit.decide(
-                operator, "reprocess", "event " + id, intent, session -> new Reprocess(session, id, consumer).decide());
+                operator, "reprocess", "event " + id, intent, session -> new Reprocess(session, id, consumer, intent.dryRun()).decide());
     }
 
     private Decision decide() throws SQLException {
@@ -279,13 +281,13 @@ public final class Reprocess {
 
     private String explanation(ServedConsumer consumer, EventInfo source, UUID request) throws SQLException {
         return "The consumer '" + name + "' will process event " + id + " again " + session.soon(channelOf(consumer))
-                + ", so its effect will happen again, possibly after that of later events. "
-                + (consumer.idempotent() ? "" : "It is not @Idempotent, so a crash can repeat the call. ")
-                + (source.id().equals(id) ? "" : "It gets the content of its last copy, " + source.id() + ". ")
+                + ", so its effect will happen again, possibly after that of later events."
+                + (consumer.idempotent() ? "" : " It is not @Idempotent, so a crash can repeat the call.")
+                + (source.id().equals(id) ? "" : " It gets the content of its last copy, " + source.id() + ".")
                 + (!Copies.isCopy(source) && wasDiscarded(consumer)
-                        ? "It gets the event as it was published, without the repairs of its discarded copy. "
+                        ? " It gets the event as it was published, without the repairs of its discarded copy."
                         : "")
-                + "The request is event " + request + " on " + channelOf(consumer) + ".";
+                + (dryRun ? "" : " The request is event " + request + " on " + channelOf(consumer) + ".");
     }
 
     private static String channelOf(ServedConsumer consumer) {
