@@ -25,6 +25,7 @@ import org.eeoutbox.jpa.operations.erase.EventEraser;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.operations.view.EventSearch;
 import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
@@ -145,7 +146,12 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public Outcome discard(UUID id, Intent intent) {
-        return changeEvent("discard", id, intent, session -> EventActions.discard(session, id));
+        return access().change(Subject.NONE, operator -> {
+            // In a transaction of its own, so that a user who may not read the inbox can still discard.
+            List<String> processedBy = EventSearch.processedBy(operator, id);
+            return Audit.decide(
+                    operator, "discard", "event " + id, intent, session -> EventActions.discard(session, id, processedBy));
+        });
     }
 
     @Override

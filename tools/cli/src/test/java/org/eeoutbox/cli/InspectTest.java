@@ -192,6 +192,35 @@ class InspectTest {
         assertThat(run("inspect", "42", "--limit", "9").out()).startsWith("order 42: 9 events in this database");
     }
 
+    @Test
+    void discardNamesTheConsumerThatLosesTheEvent() {
+        assertThat(run("discard", COPY.toString(), "--reason", "OPS-18", "--yes").out())
+                .contains("will not be sent to the consumer 'billing'.", "parked copy of event " + EVENT)
+                .contains("Other consumers are not affected.");
+    }
+
+    @Test
+    void discardNamesTheConsumersThatHaveProcessedTheEvent() throws SQLException {
+        UUID failed = new UUID(1, 2);
+        insert("quarantine", "orders", failed, "cart", "quarantined_at, attempts, error_kind, error", "NOW(), 2, 'x', 'no'");
+        sql.update("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('mailer', ?)", failed.toString());
+
+        assertThat(run("discard", failed.toString(), "--reason", "OPS-18", "--yes").out())
+                .contains("with sequence 1 is deleted and will not be sent.")
+                .contains("It has already been processed by 'mailer', and that is not undone.")
+                .doesNotContain("shipping");
+        assertThat(sql.strings("SELECT id FROM outbox_quarantine")).containsExactly(COPY.toString());
+    }
+
+    @Test
+    void discardTellsARequestFromAParkedCopy() throws SQLException {
+        run("reprocess", EVENT.toString(), "--consumer", "shipping", "--reason", "OPS-19", "--yes");
+        String request = sql.strings("SELECT id FROM outbox_waiting").get(0);
+
+        assertThat(run("discard", request, "--reason", "OPS-19", "--yes").out())
+                .contains("to the consumer 'shipping'. It was a request to reprocess event " + EVENT + ".");
+    }
+
     private List<JsonObject> consumers() {
         return run("inspect", "42", "--output", "json")
                 .json()

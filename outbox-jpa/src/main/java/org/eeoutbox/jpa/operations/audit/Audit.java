@@ -94,7 +94,7 @@ public final class Audit {
     }
 
     /** What the audit records as the id of the event that a copy was made of. Empty for any other event. */
-    public static Optional<String> originId(Session session, AggregateKey aggregate, UUID copy) throws SQLException {
+    private static Optional<String> originId(Session session, AggregateKey aggregate, UUID copy) throws SQLException {
         return Copies.isCopy(aggregate.channel())
                 ? originId(session.events().headers(copy), aggregate)
                 : Optional.empty();

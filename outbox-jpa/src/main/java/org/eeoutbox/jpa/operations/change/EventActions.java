@@ -3,8 +3,11 @@ package org.eeoutbox.jpa.operations.change;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
@@ -50,29 +53,46 @@ public final class EventActions {
         return Decision.done(row, retried + (blocks ? ", followed by its successors." : "."));
     }
 
-    /** Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another. */
-    public static Decision discard(Session session, UUID id) throws SQLException {
+    /**
+     * Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another.
+     *
+     * @param processedBy the consumers that are known to have processed it
+     */
+    public static Decision discard(Session session, UUID id, List<String> processedBy) throws SQLException {
         EventRow row = withdrawn(session, id, Optional.empty());
         if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
-            return discard(session, row);
+            return discard(session, row, processedBy);
         }
         return rejected(session, id, row);
     }
 
     /** The caller holds the lock. */
     public static Decision discard(Session session, EventRow row) throws SQLException {
+        return discard(session, row, List.of());
+    }
+
+    private static Decision discard(Session session, EventRow row, List<String> processedBy) throws SQLException {
         EventInfo event = row.info();
         boolean blocks = isBlocker(session, row);
         Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
-        Optional<String> origin = Audit.originId(session, event.aggregate(), event.id());
+        Optional<ParkingChannel> parked = ParkingChannel.parse(event.aggregate().channel());
+        Map<String, String> headers = parked.isPresent() ? session.events().headers(event.id()) : Map.of();
+        Optional<String> origin = Audit.originId(headers, event.aggregate());
         Transitions transitions = session.transitions(row.shardId());
         transitions.discard(event.id(), event.state());
         Unblocked freed = blocks ? transitions.skip(event.aggregate(), event.id()) : Unblocked.NONE;
-        String consequence = freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : ".";
-        return Decision.done(row, ReleasedSentences.discard(event) + consequence)
-                .skipping(copy)
-                .withOrigin(origin)
-                .discarding(event);
+        String explanation = ReleasedSentences.discard(event)
+                + parked.map(channel -> " to the consumer '" + channel.consumer() + "'")
+                        .orElse("")
+                + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : ".");
+        if (parked.isPresent()) {
+            explanation += " It was a " + (ReprocessRequest.isMarked(headers) ? "request to reprocess " : "parked copy of ")
+                    + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
+        } else if (!processedBy.isEmpty()) {
+            explanation += " It has already been processed by '" + String.join("', '", processedBy)
+                    + "', and that is not undone.";
+        }
+        return Decision.done(row, explanation).skipping(copy).withOrigin(origin).discarding(event);
     }
 
     /** Replaces the content of an event that has failed or is its aggregate's next one, or of any on a paused channel. */

@@ -55,6 +55,17 @@ public final class EventSearch {
         });
     }
 
+    /** The consumers whose inbox shows that they have processed an event. */
+    public static List<String> processedBy(Operator operator, UUID id) {
+        ReceivedEvent event = ReceivedEvent.of(id.toString());
+        return Lookup.run(operator, "read the inbox for event " + id, lookup -> {
+            InboxEvidence inbox = new InboxEvidence(lookup, operator.impliedTenant(), List.of(event));
+            return inbox.firstUses(event.id()).keySet().stream()
+                    .filter(consumer -> inbox.of(consumer, event) instanceof InboxEvidence.Processed)
+                    .toList();
+        });
+    }
+
     /** The events with this id, with their consumers. */
     List<EventView> views(String id, Optional<String> tenant) throws SQLException {
         Set<AggregateRef> aggregates = aggregates(id);
