@@ -150,7 +150,11 @@ public class GuardedOperations implements OutboxOperations {
             // In a transaction of its own, so that a user who may not read the inbox can still discard.
             List<String> processedBy = EventSearch.processedBy(operator, id);
             return Audit.decide(
-                    operator, "discard", "event " + id, intent, session -> EventActions.discard(session, id, processedBy));
+                    operator,
+                    "discard",
+                    "event " + id,
+                    intent,
+                    session -> EventActions.discard(session, id, processedBy));
         });
     }
 

@@ -194,7 +194,8 @@ class InspectTest {
 
     @Test
     void discardNamesTheConsumerThatLosesTheEvent() {
-        assertThat(run("discard", COPY.toString(), "--reason", "OPS-18", "--yes").out())
+        assertThat(run("discard", COPY.toString(), "--reason", "OPS-18", "--yes")
+                        .out())
                 .contains("will not be sent to the consumer 'billing'.", "parked copy of event " + EVENT)
                 .contains("Other consumers are not affected.");
     }
@@ -202,10 +203,17 @@ class InspectTest {
     @Test
     void discardNamesTheConsumersThatHaveProcessedTheEvent() throws SQLException {
         UUID failed = new UUID(1, 2);
-        insert("quarantine", "orders", failed, "cart", "quarantined_at, attempts, error_kind, error", "NOW(), 2, 'x', 'no'");
+        insert(
+                "quarantine",
+                "orders",
+                failed,
+                "cart",
+                "quarantined_at, attempts, error_kind, error",
+                "NOW(), 2, 'x', 'no'");
         sql.update("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('mailer', ?)", failed.toString());
 
-        assertThat(run("discard", failed.toString(), "--reason", "OPS-18", "--yes").out())
+        assertThat(run("discard", failed.toString(), "--reason", "OPS-18", "--yes")
+                        .out())
                 .contains("with sequence 1 is deleted and will not be sent.")
                 .contains("It has already been processed by 'mailer', and that is not undone.")
                 .doesNotContain("shipping");

@@ -198,7 +198,9 @@ class ParkedEventsTest {
                 + " VALUES ('orders', 'billing', TRUE, NOW())");
         sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
                 + " available_at = DATEADD(HOUR, -1, NOW())");
-        assertThat(run("doctor").out()).contains("overdue", "consumer 'billing'").doesNotContain("renamed");
+        assertThat(run("doctor").out())
+                .contains("overdue", "consumer 'billing'")
+                .doesNotContain("renamed");
 
         change("skip --yes orders@billing order ann " + COPY);
         Answer poison = run("doctor");

@@ -86,8 +86,9 @@ public final class EventActions {
                         .orElse("")
                 + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : ".");
         if (parked.isPresent()) {
-            explanation += " It was a " + (ReprocessRequest.isMarked(headers) ? "request to reprocess " : "parked copy of ")
-                    + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
+            explanation +=
+                    " It was a " + (ReprocessRequest.isMarked(headers) ? "request to reprocess " : "parked copy of ")
+                            + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
         } else if (!processedBy.isEmpty()) {
             explanation += " It has already been processed by '" + String.join("', '", processedBy)
                     + "', and that is not undone.";

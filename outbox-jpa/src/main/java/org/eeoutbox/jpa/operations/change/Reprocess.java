@@ -78,7 +78,11 @@ public final class Reprocess {
                     + " valid characters that are not all blank. Give the value of its @Idempotent.");
         }
         return Audit.decide(
-                operator, "reprocess", "event " + id, intent, session -> new Reprocess(session, id, consumer, intent.dryRun()).decide());
+                operator,
+                "reprocess",
+                "event " + id,
+                intent,
+                session -> new Reprocess(session, id, consumer, intent.dryRun()).decide());
     }
 
     private Decision decide() throws SQLException {
