@@ -216,6 +216,11 @@ public final class Relay {
      * nothing.
      */
     public void heartbeat() {
+        heartbeat(true);
+    }
+
+    /** The same, but it does not reach the database unless {@code poll} is set. */
+    public void heartbeat(boolean poll) {
         if (!running || !beat.tryLock()) {
             return;
         }
@@ -223,7 +228,9 @@ public final class Relay {
             if (!stop.requested()) {
                 channels.values().forEach(this::checkDestination);
                 startWorkers();
-                look();
+                if (poll) {
+                    look();
+                }
             }
         } finally {
             beat.unlock();

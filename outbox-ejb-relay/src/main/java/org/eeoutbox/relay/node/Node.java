@@ -24,6 +24,7 @@ import org.eeoutbox.spi.ExternalReader;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.RelayMode;
+import org.eeoutbox.spi.Tenants;
 
 /**
  * The outbox of one deployment on one server: the relays of its stores, the delivery to its consumers, and their monitoring. A node
@@ -169,6 +170,9 @@ public final class Node {
     /** Wakes the relay for a transaction of this server. Cheap enough for the thread that has committed it. */
     public void committed(CommittedEvents commit) {
         metrics.ifPresent(each -> each.captured(commit.captured()));
+        if (commit.store().equals(Tenants.DEFAULT_STORE)) {
+            publishing.ifPresent(each -> each.pace().skipBackoff());
+        }
         stores.committed(commit.store(), commit.captured());
     }
 

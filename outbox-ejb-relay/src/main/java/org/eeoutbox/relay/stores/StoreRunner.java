@@ -92,12 +92,10 @@ public final class StoreRunner {
         }
     }
 
-    /** One heartbeat of the default store. It need not poll while the WAL reports each commit. Blocks while its database does. */
+    /** One heartbeat of the default store. If it polls, it blocks while the database does. */
     public void tick(boolean poll) {
         first.ifPresent(relay -> {
-            if (poll) {
-                relay.engine().heartbeat();
-            }
+            relay.engine().heartbeat(poll);
             relay.refreshBacklog();
         });
     }

@@ -179,4 +179,16 @@ class SharedChannelTest extends StoresFixture {
 
         assertThat(heartbeats).hasValue(1);
     }
+
+    @Test
+    void aHeartbeatWithoutAPollStillInspectsTheConnectors() {
+        consumed(first);
+        start();
+        int polls = first.polls();
+
+        stores.tick(false);
+
+        assertThat(heartbeats).hasValue(1);
+        assertThat(first.polls()).isEqualTo(polls);
+    }
 }

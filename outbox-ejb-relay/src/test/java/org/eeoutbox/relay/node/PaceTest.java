@@ -3,6 +3,9 @@ package org.eeoutbox.relay.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.junit.jupiter.api.Test;
@@ -91,5 +94,51 @@ class PaceTest {
         pace.postponed(null, 1, Duration.ofSeconds(5));
         assertThat(looks(20)).isEqualTo(20);
         assertThat(looks(100)).isLessThan(15);
+    }
+
+    /** The seconds at which heartbeats poll a store that fails each time. */
+    private List<Integer> failedPolls(int beats) {
+        List<Integer> seconds = new ArrayList<>();
+        for (int second = 0; second < beats; second++) {
+            if (looks(1) == 1) {
+                seconds.add(second);
+                pace.storeFailed(new IllegalStateException());
+            }
+        }
+        return seconds;
+    }
+
+    @Test
+    void pollsOfAFailingStoreBackOffToTenSeconds() {
+        assertThat(failedPolls(60)).containsExactly(0, 1, 2, 4, 8, 16, 26, 36, 46, 56);
+    }
+
+    @Test
+    void aCommitGetsAFailingStoreOnePollAtOnce() {
+        failedPolls(60);
+        pace.skipBackoff();
+        assertThat(failedPolls(5)).containsExactly(0);
+        pace.committed();
+        assertThat(failedPolls(5)).containsExactly(0);
+    }
+
+    @Test
+    void aSuccessfulPollOrClaimEndsTheBackoff() {
+        failedPolls(60);
+        pace.looked(Set.of());
+        assertThat(looks(20)).isEqualTo(20);
+        assertThat(failedPolls(20)).containsExactly(0, 1, 2, 4, 8, 16);
+        pace.storeRecovered();
+        assertThat(looks(20)).isEqualTo(20);
+    }
+
+    @Test
+    void failingClaimsDoNotPostponeTheNextPoll() {
+        failedPolls(57);
+        for (int i = 0; i < 9; i++) {
+            pace.storeFailed(new IllegalStateException());
+            assertThat(looks(1)).isZero();
+        }
+        assertThat(looks(1)).isOne();
     }
 }
