@@ -12,8 +12,9 @@ public final class SqlErrors {
     /** The end of a sentence: the database's message and, where it is known, the fix. */
     public static String describe(SQLException e) {
         String message = String.valueOf(e.getMessage()).strip();
-        return " (SQLState " + e.getSQLState() + "): " + message + (message.endsWith(".") ? "" : ".")
-                + advice(String.valueOf(e.getSQLState()));
+        // The exceptions of a server's pool have no SQLState.
+        String state = e.getSQLState() == null ? "" : " (SQLState " + e.getSQLState() + ")";
+        return state + ": " + message + (message.endsWith(".") ? "" : ".") + advice(String.valueOf(e.getSQLState()));
     }
 
     private static String advice(String state) {

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
@@ -56,15 +58,23 @@ public final class Registration {
                 write(this::renew);
             }
         } catch (SQLException e) {
+            String consequence = consequence(e);
             warnOnce(
-                    "OUTBOX-125 " + e.getSQLState(),
+                    e.getSQLState() + consequence,
                     "OUTBOX-125 Cannot record this application's retention settings" + SqlErrors.describe(e)
-                            + " Until that succeeds, other applications that share the outbox tables may remove its"
-                            + " rows early."
-                            + (String.valueOf(e.getSQLState()).startsWith("42")
-                                    ? " The persistence unit's data source needs the role outbox_application."
-                                    : ""));
+                            + consequence);
         }
+    }
+
+    private String consequence(SQLException failure) {
+        if (application.hasTimer() && DatabaseErrors.classify(failure) == DatabaseError.UNAVAILABLE) {
+            return " They will be recorded when the database is available again.";
+        }
+        String risk = " Until that succeeds, other applications that share the outbox tables may remove its rows early.";
+        if (String.valueOf(failure.getSQLState()).startsWith("42")) {
+            return risk + " The persistence unit's data source needs the role outbox_application.";
+        }
+        return risk;
     }
 
     /** Whether {@link #renew} would change nothing but a time that is recent enough. */

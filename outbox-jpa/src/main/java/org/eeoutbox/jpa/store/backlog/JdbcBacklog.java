@@ -23,6 +23,7 @@ import org.eeoutbox.jpa.dialect.ClaimReader.Index;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.Schema;
@@ -169,8 +170,7 @@ public final class JdbcBacklog implements Backlog {
         try {
             return runner.read(statement);
         } catch (SQLException e) {
-            throw new OutboxStoreException(
-                    "The backlog could not be read (SQLState " + e.getSQLState() + "): " + e.getMessage(), e);
+            throw new OutboxStoreException("The backlog could not be read" + SqlErrors.describe(e), e);
         }
     }
 
