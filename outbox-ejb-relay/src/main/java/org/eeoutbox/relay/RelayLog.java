@@ -9,7 +9,7 @@ import org.eeoutbox.internal.log.LogMessage;
  */
 public enum RelayLog implements LogMessage {
     /** The relay runs. */
-    STARTED(200, Level.INFO, "Relay started for channels %s with %s."),
+    STARTED(200, Level.INFO, "Relay started for channels %s: %s per channel, batches of up to %s, a heartbeat every %s."),
     /** It has ended. */
     STOPPED(201, Level.INFO, "The relay has stopped."),
     /** Another part of the system publishes. */
@@ -64,7 +64,7 @@ public enum RelayLog implements LogMessage {
     QUARANTINED(
             217,
             Level.ERROR,
-            "Event %2$s of channel '%1$s' is in quarantine after %3$s attempts (%4$s). Inspect it "
+            "Event %2$s of channel '%1$s' is in quarantine after %3$s (%4$s). Inspect it "
                     + "with 'outboxctl show', then republish or discard it.%5$s"),
     /** A channel that had been given up works again. */
     RECONNECTED(
@@ -139,7 +139,7 @@ public enum RelayLog implements LogMessage {
     STORE_LIST_HANGS(
             277,
             Level.WARNING,
-            "Tenants.stores() has not returned for %s s. Until it does, the last list of stores stays in force.");
+            "Tenants.stores() has not returned for %s. Until it does, the last list of stores stays in force.");
 
     private final Definition definition;
 

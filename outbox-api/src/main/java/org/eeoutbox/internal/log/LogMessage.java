@@ -1,5 +1,7 @@
 package org.eeoutbox.internal.log;
 
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -14,7 +16,7 @@ public interface LogMessage {
      * @param logger the logger's name
      * @param id the number after {@code OUTBOX-}
      * @param level the level
-     * @param format as for {@link String#format}
+     * @param format as for {@link String#format}; a {@link Duration} is rounded
      */
     record Definition(String logger, int id, System.Logger.Level level, String format) {
 
@@ -37,8 +39,11 @@ public interface LogMessage {
      * @return the text, which begins with the id
      */
     default String format(@Nullable Object... parts) {
+        Object[] texts = Arrays.stream(parts)
+                .map(part -> part instanceof Duration ? LogText.of(part) : part)
+                .toArray();
         return "OUTBOX-" + definition().id() + " "
-                + String.format(Locale.ROOT, definition().format(), parts);
+                + String.format(Locale.ROOT, definition().format(), texts);
     }
 
     /**

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.log.LogText;
 import org.jspecify.annotations.Nullable;
 
 /** The log messages of typed consumers and local delivery. */
@@ -15,7 +16,7 @@ public enum ConsumerLog implements LogMessage {
             "The consumers of channel '%s' receive nothing on this server: the channel has no connector, and local delivery needs 'outbox.relay=polling'."),
     UNKNOWN_TYPE(322, Level.INFO, "Skipped event %s on channel '%s': no consumer takes its type, '%s'."),
     FAILED(323, Level.WARNING, "The consumer %s failed on event %s of channel '%s'."),
-    EXHAUSTED(324, Level.ERROR, "Event %s on channel '%s' has failed %s times and %s."),
+    EXHAUSTED(324, Level.ERROR, "Event %s on channel '%s' has failed %s and %s."),
     CONNECTOR_FAILED(325, Level.ERROR, "The connector of channel '%s' %s."),
     POOL_EXHAUSTED(
             326,
@@ -41,7 +42,7 @@ public enum ConsumerLog implements LogMessage {
     SLOW(
             332,
             Level.WARNING,
-            "The consumer %s has been running for %s s with event %s of channel '%s', at %s. If it hangs, set '%s'."),
+            "The consumer %s has been running for %s with event %s of channel '%s', at %s. If it hangs, set '%s'."),
     UNCLAIMED(
             333,
             Level.WARNING,
@@ -123,7 +124,7 @@ public enum ConsumerLog implements LogMessage {
 
     /** Ids and types come from other producers, and must not forge or flood log lines. */
     static String printable(@Nullable Object value) {
-        return Log.oneLine(shortened(String.valueOf(value)));
+        return Log.oneLine(shortened(LogText.of(value)));
     }
 
     static String shortened(String text) {

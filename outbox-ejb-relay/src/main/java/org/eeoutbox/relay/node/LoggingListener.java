@@ -14,6 +14,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -97,7 +98,7 @@ final class LoggingListener implements RelayListener {
 
     @Override
     public void quarantined(OutboxEvent event, int attempts, String kind) {
-        limited(RelayLog.QUARANTINED, event.channel(), event.channel(), event.id(), attempts, kind);
+        limited(RelayLog.QUARANTINED, event.channel(), event.channel(), event.id(), LogText.count(attempts, "attempt"), kind);
     }
 
     @Override

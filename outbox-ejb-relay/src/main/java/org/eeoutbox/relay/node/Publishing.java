@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelExtension;
@@ -146,7 +148,11 @@ final class Publishing {
     }
 
     void logStart() {
-        RelayLog.STARTED.log(plan.channels(), settings.relay());
+        RelayLog.STARTED.log(
+                plan.channels().stream().sorted().collect(Collectors.joining("', '", "'", "'")),
+                LogText.count(settings.relay().workers(), "worker"),
+                LogText.count(settings.relay().batchSize(), "event"),
+                settings.heartbeat());
     }
 
     /** A heartbeat that need not poll still shows that the timer works. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.internal.relay.StoreStatus.State;
 import org.eeoutbox.relay.RelayLog;
@@ -60,7 +61,7 @@ final class StoreCondition {
 
     /** May be called again and again while one poll hangs. */
     synchronized void hangs(Duration time) {
-        String problem = "Its database has not responded for more than " + time.toSeconds() + " s.";
+        String problem = "Its database has not responded for more than " + LogText.of(time) + ".";
         StoreStatus hanging = unavailable(problem);
         if (!hanging.equals(status)) {
             status = hanging;

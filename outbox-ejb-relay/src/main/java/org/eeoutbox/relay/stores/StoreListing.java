@@ -48,7 +48,7 @@ final class StoreListing {
     void supervise(long now, Runnable read) {
         if (reading.isOlderThan(SLOW, now) && !warned) {
             warned = true;
-            RelayLog.STORE_LIST_HANGS.log(SLOW.toSeconds());
+            RelayLog.STORE_LIST_HANGS.log(SLOW);
         } else if (!reading.isRunning() && now - readAt >= (hurried ? MIN_PERIOD_NANOS : PERIOD_NANOS)) {
             hurried = false;
             warned = false;

@@ -216,4 +216,13 @@ class LoggingListenerTest {
                                 + " may be published twice.",
                         "OUTBOX-230 Unexpected error in a worker of channel 'orders'; the worker continues.");
     }
+
+    @Test
+    void delaysAreRoundedAndOneAttemptIsSingular() {
+        listener.postponed(EVENT, 1, Duration.parse("PT1.967642612S"));
+        listener.quarantined(EVENT, 1, "TooLarge");
+
+        assertThat(lines.get(0)).endsWith("retrying in 2 s.");
+        assertThat(lines.get(1)).contains("after 1 attempt (TooLarge).");
+    }
 }

@@ -70,6 +70,8 @@ class FailuresGuideTest {
             shop.fire(shop.create("ItemOrdered", 42, "tea"), shop.create("ItemOrdered", 42, "cups"));
             shop.startNode();
 
+            shop.assertPrinted("INFO OUTBOX-200 Relay started for channels 'orders', 'orders@billing',"
+                    + " 'orders@shipping': 2 workers per channel, batches of up to 1000 events, a heartbeat every ….");
             shop.assertPrinted(PAGE.block("text", "OUTBOX-334"));
             shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
             shop.assertSession(PAGE.block("console", "degraded"));
@@ -97,9 +99,9 @@ class FailuresGuideTest {
 
             // The times are shorter here, and the line that the call has reached depends on the machine.
             shop.assertPrinted(PAGE.block("text", "OUTBOX-332")
-                    .replace("for 5 s", "for … s")
+                    .replace("for 5 s", "for …")
                     .replaceFirst("at java.*\\)\\.", "at …."));
-            shop.assertPrinted(PAGE.block("text", "CallTimeoutException").replace("PT6S", "PT1S"));
+            shop.assertPrinted(PAGE.block("text", "CallTimeoutException").replace("(6 s)", "(1 s)"));
             shop.call("Billing", "fix");
             shop.assertRows(itemsOf("billing"), "slow");
         }

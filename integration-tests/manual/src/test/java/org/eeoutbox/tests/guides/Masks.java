@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class Masks {
     private static final String ID = "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z";
-    private static final String RANDOM_DELAY = "PT\\d+\\.\\d+S";
+    private static final String RANDOM_DELAY = "retrying in [\\d.]+ m?s";
     private static final Pattern MASKED = Pattern.compile(String.join("|", ID, TIME, RANDOM_DELAY, " +", "…"));
 
     private final Map<String, String> ids = new HashMap<>();
@@ -69,7 +69,7 @@ final class Masks {
         } else if (part.matches(TIME)) {
             return TIME;
         } else if (part.matches(RANDOM_DELAY)) {
-            return "PT[\\d.]+S";
+            return RANDOM_DELAY;
         }
         return part.isBlank() ? " +" : ".*";
     }

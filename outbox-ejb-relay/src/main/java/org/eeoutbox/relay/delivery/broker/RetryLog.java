@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery.broker;
 
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.delivery.rules.Action;
@@ -18,9 +19,9 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
                     : "blocks later ones while it is retried. Fix the cause, or set '" + settings.key("on-failure")
                             + "'";
             ConsumerLog.EXHAUSTED.limited(
-                    limiter, channel, failure.cause(), id, channel, action.attempts(), consequence);
+                    limiter, channel, failure.cause(), id, channel, times(action), consequence);
         } else if (action.is(Action.Type.WAIT)) {
-            String advice = "it stays unacked for " + action.delay() + ", which holds back other aggregates too. With '"
+            String advice = "it stays unacked for " + LogText.of(action.delay()) + ", which holds back other aggregates too. With '"
                     + settings.key("on-failure") + "=park' an event waits in the database, if it can be parked.";
             ConsumerLog.RETRYING.limited(limiter, channel + " waits", null, id, channel, advice);
         } else {
@@ -33,6 +34,10 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
 
     void givenUp(String id, Action action, Failure failure) {
         String consequence = action.is(Action.Type.SKIP) ? "is skipped" : "is nacked";
-        ConsumerLog.EXHAUSTED.log(failure.cause(), id, settings.channel(), action.attempts(), consequence);
+        ConsumerLog.EXHAUSTED.log(failure.cause(), id, settings.channel(), times(action), consequence);
+    }
+
+    private static String times(Action action) {
+        return LogText.count(action.attempts(), "time");
     }
 }

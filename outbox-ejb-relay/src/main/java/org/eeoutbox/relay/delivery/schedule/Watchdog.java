@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery.schedule;
 import java.util.Collection;
 import java.util.List;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -52,7 +53,7 @@ final class Watchdog {
         if (hasTimedOut(run, now)) {
             run.interrupt(
                     "it has exceeded '" + settings.key("timeout") + "' ("
-                            + settings.timeout().orElseThrow() + ")",
+                            + LogText.of(settings.timeout().orElseThrow()) + ")",
                     now);
         }
         if (run.isOverdue(settings.slowAfter(), now)) {
@@ -89,7 +90,7 @@ final class Watchdog {
                 call.method(),
                 () -> List.of(
                         call.method(),
-                        call.elapsed().toSeconds(),
+                        call.elapsed(),
                         call.eventId(),
                         call.channel(),
                         run.location(),
