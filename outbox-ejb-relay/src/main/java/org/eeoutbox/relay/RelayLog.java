@@ -58,14 +58,12 @@ public enum RelayLog implements LogMessage {
             "%2$s events of channel '%1$s' were already settled, by another relay or before a "
                     + "connection failure; they may be published twice.%3$s"),
     /** An event failed through its own fault. */
-    POSTPONED(
-            216, Level.WARNING, "Event %2$s of channel '%1$s' failed (attempts counted: %3$s); retrying in %4$s.%5$s"),
+    POSTPONED(216, Level.WARNING, "%s (attempts counted: %s); retrying in %s. Cause: %s%s"),
     /** An event was given up. */
     QUARANTINED(
             217,
             Level.ERROR,
-            "Event %2$s of channel '%1$s' is in quarantine after %3$s (%4$s). Inspect it "
-                    + "with 'outboxctl show', then republish or discard it.%5$s"),
+            "%s and is in quarantine after %s (%s). Inspect it with 'outboxctl show %s', then republish or discard it.%s"),
     /** A channel that had been given up works again. */
     RECONNECTED(
             218,

@@ -50,7 +50,7 @@ public enum ConsumerLog implements LogMessage {
     PARKED(
             334,
             Level.WARNING,
-            "Event %s of channel '%s' has failed in the consumer '%s'. It is parked as event %s on the channel '%s', and retried from there."),
+            "Event %s of channel '%s' has failed in the consumer '%s'. It is parked for that consumer, and the others go on."),
     NO_THREADS(
             335,
             Level.ERROR,

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.engine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class Batch {
     long reservedAt;
 
     private final int[] counts = new int[SendState.values().length];
-    private final List<Failed> failures = new ArrayList<>();
+    private final Map<Send, Failed> failures = new LinkedHashMap<>();
 
     /** The acked events of a pipelined claim that the store has not been told of, in the order of their acks. */
     private final List<Claimed> newlyAcked = new ArrayList<>();
@@ -135,7 +136,7 @@ final class Batch {
     }
 
     void fail(Send send, Failed failure) {
-        failures.add(failure);
+        failures.put(send, failure);
         move(send, SendState.FAILED);
     }
 
@@ -170,7 +171,7 @@ final class Batch {
                 acked.add(send.claimed);
             }
         }
-        return new Outcome(acked, List.copyOf(failures));
+        return new Outcome(acked, List.copyOf(failures.values()));
     }
 
     /**
@@ -199,7 +200,7 @@ final class Batch {
     /** The outcome is committed. No send may have changed its state since it was written. */
     void settled(int found, Listeners listeners) {
         int acked = count(SendState.ACKED);
-        List<Failed> parked = List.copyOf(failures);
+        Map<Send, Failed> parked = new LinkedHashMap<>(failures);
         failures.clear();
         settleFailures = 0;
         for (Send send : sends) {
@@ -215,7 +216,7 @@ final class Batch {
         if (found < acked) {
             listeners.settledElsewhere(shard.id, acked - found);
         }
-        parked.forEach(failure -> Failures.report(failure, listeners));
+        parked.forEach((send, failure) -> Failures.report(send, failure, listeners));
     }
 
     void settleFailed(long now, Backoff backoff) {

@@ -111,14 +111,9 @@ final class Failures {
     }
 
     /** Reports a failure that has been settled. */
-    static void report(Failed failed, Listeners listeners) {
+    static void report(Send send, Failed failed, Listeners listeners) {
         if (!NO_ERRORS.contains(failed.kind())) {
-            OutboxEvent event = failed.claimed().event();
-            int attempts = failed.claimed().attempts() + (failed.counts() ? 1 : 0);
-            failed.retryAfter()
-                    .ifPresentOrElse(
-                            delay -> listeners.postponed(event, attempts, delay),
-                            () -> listeners.quarantined(event, attempts, failed.kind()));
+            listeners.failureSettled(new SettledFailure(failed, Optional.ofNullable(send.decision)));
         }
     }
 

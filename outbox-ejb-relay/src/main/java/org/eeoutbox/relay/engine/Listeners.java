@@ -69,13 +69,13 @@ final class Listeners implements RelayListener {
     }
 
     @Override
-    public void postponed(OutboxEvent event, int attempts, Duration delay) {
-        tell(listener -> listener.postponed(event, attempts, delay));
+    public void consumerFailed(OutboxEvent event, Throwable cause) {
+        tell(listener -> listener.consumerFailed(event, cause));
     }
 
     @Override
-    public void quarantined(OutboxEvent event, int attempts, String kind) {
-        tell(listener -> listener.quarantined(event, attempts, kind));
+    public void failureSettled(SettledFailure failure) {
+        tell(listener -> listener.failureSettled(failure));
     }
 
     @Override

@@ -1,13 +1,14 @@
 package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.ShardId;
 
 /**
  * Is told what a relay does. Called on the relay's own threads, which wait for the answer, by several of them at once.
- * What a listener throws is dropped. Every method does nothing by default.
+ * What a listener throws is dropped. A method does nothing by default, unless it says otherwise.
  */
 public interface RelayListener {
 
@@ -63,6 +64,21 @@ public interface RelayListener {
      * @param cause a {@link java.util.concurrent.TimeoutException} if there was no answer in time
      */
     default void failed(OutboxEvent event, Throwable cause) {}
+
+    /** The same for an event that local consumers have failed on. By default it counts as a failed send. */
+    default void consumerFailed(OutboxEvent event, Throwable cause) {
+        failed(event, cause);
+    }
+
+    /** A failure has been stored. By default it is reported as {@link #postponed} or {@link #quarantined}. */
+    default void failureSettled(SettledFailure failure) {
+        Optional<Duration> delay = failure.stored().retryAfter();
+        if (delay.isPresent()) {
+            postponed(failure.event(), failure.attempts(), delay.get());
+        } else {
+            quarantined(failure.event(), failure.attempts(), failure.stored().kind());
+        }
+    }
 
     /**
      * A send was given up because another event of its pipeline failed. The event will be sent again.

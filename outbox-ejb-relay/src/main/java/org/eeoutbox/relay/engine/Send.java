@@ -36,6 +36,9 @@ final class Send implements Consumer<SendResult> {
     /** How many events the channel had confirmed by then. */
     long confirmedBefore;
 
+    /** What local consumers have decided, if they have failed. */
+    SendResult.Decided decision;
+
     Send nextMail;
 
     private final Mailbox mailbox;

@@ -60,6 +60,11 @@ public sealed interface SendResult {
             return kind == Kind.OUTAGE ? Trouble.CHANNEL : Trouble.EVENT;
         }
 
+        /** Whether the receiver is a consumer's method, rather than the consumer or the channel. */
+        public boolean namesMethod() {
+            return consumer.filter(name -> !name.equals(receiver)).isPresent();
+        }
+
         /** The same decision, with a delay that is longer by some time. */
         public Decided delayedBy(Duration time) {
             return new Decided(kind, receiver, cause, retryAfter.map(time::plus), consumer);

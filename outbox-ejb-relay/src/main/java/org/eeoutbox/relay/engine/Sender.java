@@ -295,6 +295,7 @@ final class Sender {
             Trouble trouble = failures.sort(send.event, nack.cause());
             blame(send, trouble, nack.cause(), timedOut, last -> failures.attempt(send.claimed, nack.cause(), last));
         } else if (result instanceof Decided decided) {
+            send.decision = decided;
             store(send, extended(decided, send.batch));
         } else {
             abort(send);
@@ -308,7 +309,7 @@ final class Sender {
             relay.listeners().aborted(send.event);
             send.batch.fail(send, failures.decided(send.claimed, decided, false));
         } else {
-            relay.listeners().failed(send.event, decided.cause());
+            relay.listeners().consumerFailed(send.event, decided.cause());
             Trouble trouble = failures.sort(send.event, decided);
             blame(send, trouble, decided.cause(), false, last -> failures.decided(send.claimed, decided, last));
         }

@@ -6,11 +6,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogMessage;
@@ -18,25 +20,29 @@ import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.engine.SendResult.Decided;
+import org.eeoutbox.relay.engine.SettledFailure;
 import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs what an operator has to know: a change of state once, and a kind of failure at most once a minute for each
- * channel, however many events it affects.
+ * Logs each change of state once, and each kind of failure at most once a minute per channel, however many events it affects.
+ * Thread-safe.
  */
+@NullMarked
 final class LoggingListener implements RelayListener {
 
-    /** A trouble that lasts longer is logged, whatever was logged before. */
+    /** An outage that lasts longer is logged even if the limiter suppresses it. */
     private static final long LASTING_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /** Since when there is trouble, and which kinds of its causes were logged. */
-    private record Trouble(long since, Set<String> logged) {}
+    /** The start of an outage, and the kinds of causes that have been logged for it. */
+    private record Outage(long since, Set<String> logged) {}
 
     private final LongSupplier clock;
     private final LogLimiter limiter;
     private final Function<RelayLog, LogMessage> named;
-    private final Map<String, Trouble> troubles = new ConcurrentHashMap<>();
+    private final Map<String, Outage> outages = new ConcurrentHashMap<>();
 
     LoggingListener(LongSupplier nanoClock) {
         this(nanoClock, message -> message);
@@ -62,27 +68,27 @@ final class LoggingListener implements RelayListener {
         }
     }
 
-    /** What to append to the message of a trouble; null if this kind of cause was logged before, or is held back. */
+    /** Returns the suffix of an outage's message, or null if this kind of cause has been logged or is suppressed. */
     private @Nullable String begun(String name, String kind) {
-        Trouble trouble = troubles.computeIfAbsent(
-                name, ignored -> new Trouble(clock.getAsLong(), ConcurrentHashMap.newKeySet()));
-        if (trouble.logged().contains(kind)) {
+        Outage outage = outages.computeIfAbsent(
+                name, ignored -> new Outage(clock.getAsLong(), ConcurrentHashMap.newKeySet()));
+        if (outage.logged().contains(kind)) {
             return null;
         }
         String more = limiter.admit(name + ' ' + kind);
-        if (more == null && clock.getAsLong() - trouble.since() > LASTING_NANOS) {
+        if (more == null && clock.getAsLong() - outage.since() > LASTING_NANOS) {
             more = "";
         }
         if (more != null) {
-            trouble.logged().add(kind);
+            outage.logged().add(kind);
         }
         return more;
     }
 
-    /** Whether the end of a trouble is to be logged, since its start was. */
+    /** Returns whether to log the end of an outage, which is so if its start was logged. */
     private boolean ended(String name) {
-        Trouble trouble = troubles.remove(name);
-        return trouble != null && !trouble.logged().isEmpty();
+        Outage outage = outages.remove(name);
+        return outage != null && !outage.logged().isEmpty();
     }
 
     @Override
@@ -91,14 +97,46 @@ final class LoggingListener implements RelayListener {
         limited(RelayLog.SEND_FAILED, kind, event.channel(), event.id(), FailureText.withRootCause(cause));
     }
 
+    /** Nothing was sent. The failure is logged when it is known what follows from it. */
     @Override
-    public void postponed(OutboxEvent event, int attempts, Duration delay) {
-        limited(RelayLog.POSTPONED, event.channel(), event.channel(), event.id(), attempts, delay);
-    }
+    public void consumerFailed(OutboxEvent event, Throwable cause) {}
 
     @Override
-    public void quarantined(OutboxEvent event, int attempts, String kind) {
-        limited(RelayLog.QUARANTINED, event.channel(), event.channel(), event.id(), LogText.count(attempts, "attempt"), kind);
+    public void failureSettled(SettledFailure failure) {
+        OutboxEvent row = failure.event();
+        Optional<String> consumer = failure.decision().flatMap(Decided::consumer);
+        String kind = row.channel() + ' ' + consumer.orElse("") + ' ' + failure.stored().kind();
+        String what = whatFailed(row, consumer);
+        Optional<Duration> delay = failure.delay();
+        if (delay.isPresent()) {
+            limited(RelayLog.POSTPONED, kind, what, failure.attempts(), delay.get(), cause(failure));
+        } else {
+            String attempts = LogText.count(failure.attempts(), "attempt");
+            limited(RelayLog.QUARANTINED, kind, what, attempts, cause(failure), row.id());
+        }
+    }
+
+    /** A parked copy is named by the id and the channel that its consumer has seen. */
+    private static String whatFailed(OutboxEvent row, Optional<String> consumer) {
+        Optional<ParkingChannel> parking = ParkingChannel.parse(row.channel());
+        String id = parking.map(any -> row.message().headers().get(ParkingChannel.ORIGINAL_ID))
+                .orElse(row.id().toString());
+        String channel = parking.map(ParkingChannel::channel).orElse(row.channel());
+        String where = consumer.or(() -> parking.map(ParkingChannel::consumer))
+                .map(name -> " in the consumer '" + name + "'")
+                .orElse("");
+        return "Event " + id + " of channel '" + channel + "' failed" + where;
+    }
+
+    /**
+     * The class is enough where OUTBOX-210 or OUTBOX-323 has the message. Neither is logged for a local delivery that has failed before
+     * a method was called.
+     */
+    private static String cause(SettledFailure failure) {
+        return failure.decision()
+                .filter(decision -> !decision.namesMethod())
+                .map(decision -> FailureText.withRootCause(decision.cause()))
+                .orElse(failure.stored().kind());
     }
 
     @Override
@@ -139,7 +177,7 @@ final class LoggingListener implements RelayListener {
         }
     }
 
-    /** A driver has one class for a full disk and for a lost connection. */
+    /** Tells a full disk from a lost connection, for which a driver throws the same class. */
     private static String sqlState(Throwable cause) {
         return Causes.of(cause)
                 .filter(SQLException.class::isInstance)
@@ -148,7 +186,7 @@ final class LoggingListener implements RelayListener {
                 .orElse("");
     }
 
-    /** What a server's pool wraps says nothing itself. */
+    /** Skips the reflection wrappers of a server's pool, which have no message. */
     private static Throwable reason(Throwable cause) {
         return Causes.of(cause)
                 .dropWhile(each -> each.getCause() != null

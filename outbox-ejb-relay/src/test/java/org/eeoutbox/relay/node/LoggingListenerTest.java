@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,11 @@ import java.util.logging.Logger;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.relay.engine.SendResult.Decided;
+import org.eeoutbox.relay.engine.SettledFailure;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +80,7 @@ class LoggingListenerTest {
 
         named.storeFailed(new IllegalStateException("refused"));
         named.storeRecovered();
-        named.quarantined(EVENT, 3, "kind");
+        named.failureSettled(nacked(Optional.empty()));
 
         assertThat(lines).hasSize(3).allMatch(line -> line.matches("OUTBOX-2\\d\\d Store '100%s': .*"));
         assertThat(lines.get(2)).contains("Event " + EVENT.id() + " of channel 'orders'");
@@ -219,10 +225,61 @@ class LoggingListenerTest {
 
     @Test
     void delaysAreRoundedAndOneAttemptIsSingular() {
-        listener.postponed(EVENT, 1, Duration.parse("PT1.967642612S"));
-        listener.quarantined(EVENT, 1, "TooLarge");
+        listener.failureSettled(nacked(Optional.of(Duration.parse("PT1.967642612S"))));
+        listener.failureSettled(nacked(Optional.empty()));
 
-        assertThat(lines.get(0)).endsWith("retrying in 2 s.");
+        assertThat(lines.get(0)).endsWith("retrying in 2 s. Cause: TooLarge");
         assertThat(lines.get(1)).contains("after 1 attempt (TooLarge).");
+    }
+
+    private record Row(OutboxEvent event, int attempts, Optional<RowFault> fault) implements Claimed {}
+
+    private static SettledFailure nacked(Optional<Duration> delay) {
+        return new SettledFailure(stored(EVENT, "TooLarge", delay), Optional.empty());
+    }
+
+    private static Failed stored(OutboxEvent row, String kind, Optional<Duration> delay) {
+        return new Failed(new Row(row, 0, Optional.empty()), true, kind, "secret", delay, true);
+    }
+
+    /** Billing's first attempt, in a claim that is 380 ms old. */
+    private void billingFails(OutboxEvent row, String receiver, Throwable cause, Optional<Duration> delay) {
+        Decided decision = new Decided(Decided.Kind.ATTEMPT, receiver, cause, delay, Optional.of("billing"));
+        Failed stored = stored(row, cause.getClass().getSimpleName(), delay.map(time -> time.plusMillis(380)));
+        listener.consumerFailed(row, cause);
+        listener.failureSettled(new SettledFailure(stored, Optional.of(decision)));
+    }
+
+    @Test
+    void aConsumersFailureIsOneLineWithItsOwnDelay() {
+        billingFails(EVENT, "shop.Billing.on", new IllegalStateException("secret"), Optional.of(Duration.ofMillis(200)));
+
+        assertThat(lines)
+                .containsExactly("OUTBOX-216 Event " + EVENT.id() + " of channel 'orders' failed in the consumer"
+                        + " 'billing' (attempts counted: 1); retrying in 200 ms. Cause: IllegalStateException");
+    }
+
+    @Test
+    void aParkedCopyIsNamedAsTheEventThatItsConsumerHasSeen() {
+        OutboxMessage parked = EVENT.message().toBuilder()
+                .channel("orders@billing")
+                .header("ce.id", "order-7")
+                .build();
+        OutboxEvent copy =
+                new OutboxEvent(EVENT.id(), parked, EVENT.sequence(), EVENT.previousSequence(), Instant.EPOCH, 0, 1);
+
+        billingFails(copy, "shop.Billing.on", new IllegalStateException("secret"), Optional.empty());
+
+        assertThat(lines)
+                .containsExactly("OUTBOX-217 Event order-7 of channel 'orders' failed in the consumer 'billing' and is"
+                        + " in quarantine after 1 attempt (IllegalStateException). Inspect it with 'outboxctl show "
+                        + copy.id() + "', then republish or discard it.");
+    }
+
+    @Test
+    void aFailureBeforeTheCallIsLoggedWithItsMessage() {
+        billingFails(EVENT, "billing", new IllegalStateException("no id"), Optional.of(Duration.ofSeconds(1)));
+
+        assertThat(lines).singleElement().asString().endsWith("Cause: java.lang.IllegalStateException: no id");
     }
 }

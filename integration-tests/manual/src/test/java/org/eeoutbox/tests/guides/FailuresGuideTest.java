@@ -74,6 +74,7 @@ class FailuresGuideTest {
                     + " 'orders@shipping': 2 workers per channel, batches of up to 1000 events, a heartbeat every ….");
             shop.assertPrinted(PAGE.block("text", "OUTBOX-334"));
             shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
+            assertThat(shop.printed()).noneMatch(line -> line.contains("OUTBOX-210"));
             shop.assertSession(PAGE.block("console", "degraded"));
             shop.assertSession(PAGE.block("console", "outboxctl find"));
             assertThat(shop.outboxctl(PAGE.block("sh", "--state waiting"))).containsPattern("order 42 +2 ");

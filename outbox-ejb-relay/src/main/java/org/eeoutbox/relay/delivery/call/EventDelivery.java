@@ -141,7 +141,9 @@ final class EventDelivery extends Delivery {
                     ? entry.withoutParking(failure)
                     : consumer.afterOwnFailure(entry, unstorable);
         }
-        id.ifPresent(copy -> consumer.logParked(route.event(), copy));
+        if (id.isPresent()) {
+            consumer.logParked(route.event());
+        }
         return afterParking(entry, id);
     }
 

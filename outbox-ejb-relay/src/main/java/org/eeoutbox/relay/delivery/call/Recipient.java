@@ -8,7 +8,6 @@ import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
@@ -189,10 +188,9 @@ public final class Recipient {
                 problem.getMessage());
     }
 
-    void logParked(Envelope event, UUID copy) {
+    void logParked(Envelope event) {
         String channel = consumer.channel().name();
-        ConsumerLog.PARKED.limited(
-                limiter, name(), null, Call.idOf(event), channel, name(), copy, Parking.channel(channel, name()));
+        ConsumerLog.PARKED.limited(limiter, name(), null, Call.idOf(event), channel, name());
     }
 
     /** The method that takes an event; empty also if the event has no type. */
