@@ -9,7 +9,10 @@ import org.eeoutbox.internal.log.LogMessage;
  */
 public enum RelayLog implements LogMessage {
     /** The relay runs. */
-    STARTED(200, Level.INFO, "Relay started for channels %s: %s per channel, batches of up to %s, a heartbeat every %s."),
+    STARTED(
+            200,
+            Level.INFO,
+            "Relay started for channels %s: %s per channel, batches of up to %s, a heartbeat every %s."),
     /** It has ended. */
     STOPPED(201, Level.INFO, "The relay has stopped."),
     /** Another part of the system publishes. */

@@ -70,8 +70,8 @@ final class LoggingListener implements RelayListener {
 
     /** Returns the suffix of an outage's message, or null if this kind of cause has been logged or is suppressed. */
     private @Nullable String begun(String name, String kind) {
-        Outage outage = outages.computeIfAbsent(
-                name, ignored -> new Outage(clock.getAsLong(), ConcurrentHashMap.newKeySet()));
+        Outage outage =
+                outages.computeIfAbsent(name, ignored -> new Outage(clock.getAsLong(), ConcurrentHashMap.newKeySet()));
         if (outage.logged().contains(kind)) {
             return null;
         }
@@ -105,7 +105,11 @@ final class LoggingListener implements RelayListener {
     public void failureSettled(SettledFailure failure) {
         OutboxEvent row = failure.event();
         Optional<String> consumer = failure.decision().flatMap(Decided::consumer);
-        String kind = row.channel() + ' ' + consumer.orElse("") + ' ' + failure.stored().kind();
+        String kind = row.channel()
+                + ' '
+                + consumer.orElse("")
+                + ' '
+                + failure.stored().kind();
         String what = whatFailed(row, consumer);
         Optional<Duration> delay = failure.delay();
         if (delay.isPresent()) {

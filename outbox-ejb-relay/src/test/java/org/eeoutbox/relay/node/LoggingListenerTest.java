@@ -252,7 +252,8 @@ class LoggingListenerTest {
 
     @Test
     void aConsumersFailureIsOneLineWithItsOwnDelay() {
-        billingFails(EVENT, "shop.Billing.on", new IllegalStateException("secret"), Optional.of(Duration.ofMillis(200)));
+        billingFails(
+                EVENT, "shop.Billing.on", new IllegalStateException("secret"), Optional.of(Duration.ofMillis(200)));
 
         assertThat(lines)
                 .containsExactly("OUTBOX-216 Event " + EVENT.id() + " of channel 'orders' failed in the consumer"

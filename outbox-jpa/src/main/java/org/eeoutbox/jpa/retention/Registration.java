@@ -70,7 +70,8 @@ public final class Registration {
         if (application.hasTimer() && DatabaseErrors.classify(failure) == DatabaseError.UNAVAILABLE) {
             return " They will be recorded when the database is available again.";
         }
-        String risk = " Until that succeeds, other applications that share the outbox tables may remove its rows early.";
+        String risk =
+                " Until that succeeds, other applications that share the outbox tables may remove its rows early.";
         if (String.valueOf(failure.getSQLState()).startsWith("42")) {
             return risk + " The persistence unit's data source needs the role outbox_application.";
         }

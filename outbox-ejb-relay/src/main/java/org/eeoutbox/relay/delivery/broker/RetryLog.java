@@ -18,11 +18,11 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
                     ? "cannot be parked, so it blocks later ones while it is retried. See the cause"
                     : "blocks later ones while it is retried. Fix the cause, or set '" + settings.key("on-failure")
                             + "'";
-            ConsumerLog.EXHAUSTED.limited(
-                    limiter, channel, failure.cause(), id, channel, times(action), consequence);
+            ConsumerLog.EXHAUSTED.limited(limiter, channel, failure.cause(), id, channel, times(action), consequence);
         } else if (action.is(Action.Type.WAIT)) {
-            String advice = "it stays unacked for " + LogText.of(action.delay()) + ", which holds back other aggregates too. With '"
-                    + settings.key("on-failure") + "=park' an event waits in the database, if it can be parked.";
+            String advice = "it stays unacked for " + LogText.of(action.delay())
+                    + ", which holds back other aggregates too. With '" + settings.key("on-failure")
+                    + "=park' an event waits in the database, if it can be parked.";
             ConsumerLog.RETRYING.limited(limiter, channel + " waits", null, id, channel, advice);
         } else {
             // A consumer's own failure has been logged with its stack trace, but not the store's.
