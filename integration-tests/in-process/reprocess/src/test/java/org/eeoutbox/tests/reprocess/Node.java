@@ -35,7 +35,7 @@ final class Node implements Host, AutoCloseable {
     final List<OutboxEvent> sentToBroker = new CopyOnWriteArrayList<>();
 
     private final Application application;
-    private final ScheduledExecutorService heartbeat = Executors.newSingleThreadScheduledExecutor(this::newThread);
+    private final ScheduledExecutorService heartbeat = Executors.newSingleThreadScheduledExecutor(this);
     private final DataSource source;
     private final ChannelExtension plan;
     private final org.eeoutbox.relay.node.Node node;
