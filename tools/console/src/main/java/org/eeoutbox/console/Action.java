@@ -11,7 +11,11 @@ enum Action implements Route {
             "id payload encoding contentType headers",
             "Replaces the event's content. You see the stored content first, which the audit log records."),
     REPUBLISH("Republish", "id", "Retries the event with fresh attempts. The events that it blocks follow in order."),
-    DISCARD("Discard", "id", "Deletes the event without publishing it. The events that it blocks continue."),
+    DISCARD(
+            "Discard",
+            "id",
+            "Deletes the event, or one consumer's parked copy of it. Consumers that have processed it keep their effect."
+                    + " The events that it blocks continue."),
     RELEASE("Retry now", AGGREGATE, "Retries the event that blocks this aggregate, without waiting."),
     SKIP(
             "Skip",
@@ -21,7 +25,10 @@ enum Action implements Route {
     RESUME("Resume", "channel", "Restarts publishing on all nodes."),
     REPUBLISH_ALL(
             "Republish all", FILTERS + " all", "Retries the matching quarantined events. Remove the cause first."),
-    DISCARD_ALL("Discard all", FILTERS + " all", "Deletes the matching quarantined events without publishing them."),
+    DISCARD_ALL(
+            "Discard all",
+            FILTERS + " all",
+            "Deletes the matching quarantined events. Consumers that have processed one keep their effect."),
     REPLAY(
             "Replay",
             FILTERS,
