@@ -5,16 +5,19 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.OutboxExtension;
@@ -49,6 +52,9 @@ public class IdempotentInterceptor {
 
     @Inject
     private OutboxExtension outbox;
+
+    /** The typed consumers' names. Finding one searches the annotations of the bean's whole hierarchy. */
+    private final Map<ConsumerSignature, String> names = new ConcurrentHashMap<>();
 
     /** For CDI. */
     public IdempotentInterceptor() {}
@@ -114,7 +120,7 @@ public class IdempotentInterceptor {
                 throw new OutboxTransactionRequiredException(
                         "The consumer has suspended the transaction of its batch.");
             }
-            String consumer = IdempotentMethod.consumerOf(delivery.signature());
+            String consumer = names.computeIfAbsent(delivery.signature(), IdempotentMethod::consumerOf);
             ReceivedEvent event = identify(delivery, consumer);
             Inbox.Work<Exception> work = () -> {
                 outcome.requireCommittable(call.proceed());
