@@ -174,7 +174,8 @@ final class Node {
 
     private Destination recording(String channel, Destination destination) {
         return Proxies.of(Destination.class, (method, arguments) -> switch (method.getName()) {
-            case "open" -> recording((Destination.Sends) requireNonNull(Proxies.forward(destination, method, arguments)));
+            case "open" ->
+                recording((Destination.Sends) requireNonNull(Proxies.forward(destination, method, arguments)));
             case "capacity" ->
                 world.conditions().isStalled() && Tables.consumer(channel) != null ? 0 : destination.capacity();
             default -> Proxies.forward(destination, method, arguments);
