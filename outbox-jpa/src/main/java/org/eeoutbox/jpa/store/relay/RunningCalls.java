@@ -14,7 +14,7 @@ import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.store.BlockedAggregates.Key;
+import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -28,7 +28,7 @@ import org.eeoutbox.spi.ShardId;
  * @param aggregates those whose scheduled events have to wait
  * @param requests the running requests, by id
  */
-record RunningCalls(Set<Key> aggregates, Map<UUID, Key> requests) {
+record RunningCalls(Set<BlockedAggregates.Key> aggregates, Map<UUID, BlockedAggregates.Key> requests) {
 
     /** Reservations end within twice the longest hold and ten seconds. The rest allows for nodes with other settings. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
@@ -42,9 +42,10 @@ record RunningCalls(Set<Key> aggregates, Map<UUID, Key> requests) {
                 due.stream().anyMatch(RunningCalls::isRequest) ? requests(sql, shard) : Map.of());
     }
 
-    private static Set<Key> aggregates(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
-        Set<Key> running = new HashSet<>(sql.list(
-                Key::of,
+    private static Set<BlockedAggregates.Key> aggregates(Sql sql, ShardId shard, Duration maxHold, List<Row> due)
+            throws SQLException {
+        Set<BlockedAggregates.Key> running = new HashSet<>(sql.list(
+                BlockedAggregates.Key::of,
                 "SELECT aggregatetype, aggregateid FROM outbox_waiting WHERE channel = ? AND shard = ?"
                         + " AND available_at > CURRENT_TIMESTAMP AND available_at <= "
                         + sql.syntax().later() + " AND reason = '" + Waiting.RUNNING + "' AND sequence IS NULL"
@@ -60,10 +61,10 @@ record RunningCalls(Set<Key> aggregates, Map<UUID, Key> requests) {
     }
 
     /** Includes those whose reservation has ended, so that a request whose node died is retried first. */
-    private static Map<UUID, Key> requests(Sql sql, ShardId shard) throws SQLException {
-        Map<UUID, Key> running = new HashMap<>();
+    private static Map<UUID, BlockedAggregates.Key> requests(Sql sql, ShardId shard) throws SQLException {
+        Map<UUID, BlockedAggregates.Key> running = new HashMap<>();
         sql.forEach(
-                row -> running.put(sql.uuid(row, "id"), Key.of(row)),
+                row -> running.put(sql.uuid(row, "id"), BlockedAggregates.Key.of(row)),
                 "SELECT id, aggregatetype, aggregateid FROM outbox_waiting WHERE channel = ? AND shard = ?"
                         + " AND available_at IS NOT NULL AND error_kind = '" + Failed.RUNNING + "' AND " + IS_REQUEST,
                 shard.channel(),
@@ -97,7 +98,7 @@ record RunningCalls(Set<Key> aggregates, Map<UUID, Key> requests) {
         return Fragment.join(" OR ", kinds);
     }
 
-    private static Fragment anyOf(Collection<Key> aggregates) {
+    private static Fragment anyOf(Collection<BlockedAggregates.Key> aggregates) {
         List<Fragment> keys = aggregates.stream()
                 .map(key -> AggregateClause.of(key.type(), key.id()))
                 .toList();
