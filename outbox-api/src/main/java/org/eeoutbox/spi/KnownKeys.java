@@ -26,6 +26,9 @@ public final class KnownKeys {
     private static final List<Setting> SETTINGS = List.of(Setting.values());
     private static final List<String> KEYS =
             SETTINGS.stream().map(Setting::key).sorted().toList();
+    private static final List<String> GENERAL_KEYS = Setting.general().stream()
+            .map(each -> each.key(Setting.ALL_CHANNELS))
+            .toList();
 
     private KnownKeys() {}
 
@@ -42,8 +45,12 @@ public final class KnownKeys {
             if (key.startsWith(PREFIX)
                     && !key.startsWith(MappedEvent.PREFIX)
                     && !isKnown(keys.hasVariable(key) ? ConfigKey.variableOf(key) : ConfigKey.of(key))) {
-                strangers.add("The configuration key '" + key + "' is unknown and has no effect; did you mean '"
-                        + Spelling.nearest(key, KEYS) + "'?");
+                String meant = GENERAL_KEYS.stream()
+                        .filter(general -> Spelling.isTypoOf(key, general))
+                        .findFirst()
+                        .orElseGet(() -> Spelling.nearest(key, KEYS));
+                strangers.add("The configuration key '" + key + "' is unknown and has no effect; did you mean '" + meant
+                        + "'?");
             }
         }
         return strangers;
@@ -85,6 +92,7 @@ public final class KnownKeys {
 
     private static boolean isKnown(ConfigKey key) {
         return SETTINGS.stream().anyMatch(setting -> setting.matches(key))
+                || GENERAL_KEYS.stream().anyMatch(key::is)
                 || OF_OUTBOXCTL.contains(key.text())
                 || OF_KUBERNETES.matcher(key.text()).matches();
     }

@@ -159,7 +159,10 @@ public enum Setting {
     /** How often the adapter checks them. */
     CDC_CHECK_INTERVAL("outbox.cdc.check-interval", "");
 
-    private static final Pattern NAME = Pattern.compile("<\\w+>");
+    /** Stands for the channel in a {@linkplain #general general} key. */
+    public static final String ALL_CHANNELS = "";
+
+    private static final Pattern NAME = Pattern.compile("<\\w+>\\.");
 
     private final String key;
     private final String fallback;
@@ -188,6 +191,20 @@ public enum Setting {
     }
 
     /**
+     * Lists the consumers' settings that also have a key without a channel, for the whole application. The others
+     * describe one producer's messages, or let a call lose its writes.
+     *
+     * @return in the order of this table
+     */
+    public static List<Setting> general() {
+        List<Setting> ofOneChannel =
+                List.of(CONSUMER_ABORTED_TRANSACTION, CONSUMER_ID_HEADER, CONSUMER_TYPE_HEADER, CONSUMER_CONNECT_JSON);
+        return below("outbox.consumer.<").stream()
+                .filter(each -> !ofOneChannel.contains(each))
+                .toList();
+    }
+
+    /**
      * The key as the manual writes it.
      *
      * @return with a placeholder where a channel or a consumer is named
@@ -199,11 +216,11 @@ public enum Setting {
     /**
      * The key for one channel or consumer.
      *
-     * @param name of the channel or consumer
+     * @param name of the channel or consumer, or {@link #ALL_CHANNELS}
      * @return without a placeholder
      */
     public String key(String name) {
-        return NAME.matcher(key).replaceFirst(Matcher.quoteReplacement(name));
+        return NAME.matcher(key).replaceFirst(Matcher.quoteReplacement(name.isEmpty() ? "" : name + "."));
     }
 
     /**

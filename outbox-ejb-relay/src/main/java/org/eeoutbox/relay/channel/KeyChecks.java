@@ -75,6 +75,16 @@ record KeyChecks(DeploymentFacts facts) {
             keys.unread(setting, RetrySettings.scopes(setting, plan.consumers()))
                     .forEach(key -> ConsumerLog.UNUSED_KEY.log(key.text(), consumed));
         }
+        ConfigReader reader = new ConfigReader(facts.config());
+        List<String> general = Setting.general().stream()
+                .map(setting -> setting.key(Setting.ALL_CHANNELS))
+                .filter(key -> reader.text(key).isPresent())
+                .toList();
+        Set<String> uncalled = new TreeSet<>(facts.consumers().channels());
+        uncalled.removeAll(consumed);
+        if (!general.isEmpty() && !uncalled.isEmpty()) {
+            ConsumerLog.NOT_CALLED.log(general, uncalled);
+        }
         Set<String> relayed = new TreeSet<>(plan.relayed());
         for (Setting setting : Setting.below("outbox.channel.<")) {
             for (ConfigKey key : keys.unread(setting, relayed)) {

@@ -100,7 +100,12 @@ public enum ConsumerLog implements LogMessage {
     ONLY_ON_INTERFACE(
             361,
             Level.WARNING,
-            "The method %s.%s receives nothing, since @Incoming stands only in the interface %s. Put it on the bean's method.");
+            "The method %s.%s receives nothing, since @Incoming stands only in the interface %s. Put it on the bean's method."),
+    NOT_PARKED(
+            380,
+            Level.WARNING,
+            "Channel '%s' retries a failing event in place although 'outbox.consumer.on-failure' is 'park', since %s. If that is intended, set 'outbox.consumer.%1$s.on-failure' to 'retry'."),
+    NOT_CALLED(381, Level.INFO, "The keys %s do not apply to the channels %s, whose methods Reactive Messaging calls.");
 
     private static final int MAX_TEXT = 500;
 

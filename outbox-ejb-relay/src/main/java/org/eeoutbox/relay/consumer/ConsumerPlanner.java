@@ -21,6 +21,8 @@ import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
@@ -34,12 +36,14 @@ public final class ConsumerPlanner {
 
     private final ConsumerFacts facts;
     private final Config config;
+    private final ConfigReader values;
     private final IncomingReader reader;
 
     /** The direct connectors are those that the outbox opens itself, without Reactive Messaging. A standalone outbox prefers them. */
     public ConsumerPlanner(ConsumerFacts facts, Config config, Set<String> directConnectors, boolean standalone) {
         this.facts = facts;
         this.config = config;
+        this.values = new ConfigReader(config);
         this.reader = IncomingReader.load(facts, config, directConnectors, standalone);
     }
 
@@ -56,10 +60,7 @@ public final class ConsumerPlanner {
             facts.methodsOf(channel).forEach(method -> methods.put(method, selector(method, ofOutbox)));
             Optional<String> name = Optional.of(source == Source.LOOPBACK ? channel + LOOPBACK : channel)
                     .filter(each -> source != Source.LOCAL);
-            ConsumerSettings settings = settings(
-                    channel,
-                    name.filter(each -> reader.hasFailureStrategy(channel, each))
-                            .isPresent());
+            ConsumerSettings settings = settings(channel, name);
             ConsumerPlan plan = new ConsumerPlan(
                     source,
                     settings,
@@ -156,13 +157,22 @@ public final class ConsumerPlanner {
         return selector;
     }
 
-    private ConsumerSettings settings(String channel, boolean hasFailureStrategy) {
-        ConsumerSettings read = ConsumerSettings.read(
-                new ConfigReader(config), channel, hasFailureStrategy ? OnFailure.NACK : OnFailure.RETRY);
+    /** A {@code failure-strategy} outranks the general {@code on-failure}, which parks only where that is possible. */
+    private ConsumerSettings settings(String channel, Optional<String> incoming) {
+        boolean nacks = incoming.filter(name -> reader.hasFailureStrategy(channel, name))
+                .isPresent();
+        ConsumerSettings read = ConsumerSettings.read(values, channel, nacks ? OnFailure.NACK : generalOnFailure());
+        if (read.parks()
+                && ConsumerSettings.onFailure(values, channel).isEmpty()
+                && incoming.flatMap(name -> whyNotParked(channel, reader.read(name, read)))
+                        .isPresent()) {
+            return ConsumerSettings.read(values, channel, OnFailure.RETRY);
+        }
         if (read.parks() && RelayMode.of(config) == RelayMode.EXTERNAL) {
+            SettingValue written = ConsumerSettings.value(values, Setting.CONSUMER_ON_FAILURE, channel);
             throw ConfigReader.invalid(
-                    read.key("on-failure"),
-                    new ConfigReader(config).text(read.key("on-failure")).orElseThrow(),
+                    written.key(),
+                    written.text(),
                     "'retry', 'nack' or 'skip' with '" + RelayMode.KEY
                             + "=external', whose reader would publish the parked events");
         }
@@ -170,6 +180,31 @@ public final class ConsumerPlanner {
             RouteChecks.requireDistinctNames(facts.methodsOf(channel));
         }
         return read;
+    }
+
+    private OnFailure generalOnFailure() {
+        return ConsumerSettings.onFailure(values, Setting.ALL_CHANNELS).orElse(OnFailure.RETRY);
+    }
+
+    /** Parking would put a view's nodes into one group, so that each saw only a part of the topic. */
+    private Optional<String> whyNotParked(String channel, IncomingChannel incoming) {
+        ChannelProperties source = incoming.properties();
+        if (source.value("commit-strategy").filter("ignore"::equalsIgnoreCase).isPresent()
+                && source.value("enable.auto.commit").filter(Quantities::isTrue).isEmpty()
+                && !facts.usesInbox(channel)) {
+            return Optional.of("it commits no offsets, as for a view in memory that needs every event on each node");
+        }
+        if (isDeserialized(channel, incoming)) {
+            return Optional.of(
+                    "its connector deserializes the events, which a PayloadDeserializer bean could do instead");
+        }
+        return Optional.empty();
+    }
+
+    private boolean isDeserialized(String channel, IncomingChannel incoming) {
+        ChannelProperties source = incoming.properties();
+        return source.isEnabled()
+                && !reader.deliversRawPayloads(channel, source).orElse(true);
     }
 
     private void check(IncomingChannel incoming, ConsumerSettings settings) {
@@ -184,7 +219,7 @@ public final class ConsumerPlanner {
         if (source.value("batch").filter(Quantities::isTrue).isPresent()) {
             throw problem(channel, "handles one event per call. Set '" + source.prefix() + "batch' to false");
         }
-        if (settings.parks() && !reader.deliversRawPayloads(channel, source).orElse(true)) {
+        if (settings.parks() && isDeserialized(channel, incoming)) {
             throw problem(
                     channel,
                     "cannot have its events parked, since the connector deserializes them. Remove the deserializer from '"
@@ -243,6 +278,13 @@ public final class ConsumerPlanner {
             plan.subscription().stream()
                     .flatMap(incoming -> incoming.warnings().stream())
                     .forEach(text -> notices.add(Notice.of(ConsumerLog.CONNECTOR_WARNING, plan.channel(), text)));
+            if (plan.settings().onFailure() == OnFailure.RETRY
+                    && generalOnFailure() == OnFailure.PARK
+                    && ConsumerSettings.onFailure(values, plan.channel()).isEmpty()) {
+                plan.subscription()
+                        .flatMap(incoming -> whyNotParked(plan.channel(), incoming))
+                        .ifPresent(reason -> notices.add(Notice.of(ConsumerLog.NOT_PARKED, plan.channel(), reason)));
+            }
         }
         return notices;
     }

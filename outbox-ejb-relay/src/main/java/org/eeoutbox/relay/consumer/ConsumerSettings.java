@@ -9,10 +9,11 @@ import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 
 /**
- * The keys {@code outbox.consumer.<channel>.*} of one channel, read and checked once.
+ * The keys {@code outbox.consumer.<channel>.*} of one channel, or else the general ones, read and checked once.
  *
  * @param concurrency empty if it is not set
  * @param timeout empty if calls may take any time
+ * @param timeoutKey the key that has set it, for messages
  */
 public record ConsumerSettings(
         String channel,
@@ -22,6 +23,7 @@ public record ConsumerSettings(
         Duration slowAfter,
         int spareThreads,
         Optional<Duration> timeout,
+        String timeoutKey,
         int batchSize,
         AbortPolicy abortPolicy,
         ForeignFormat foreign) {
@@ -44,53 +46,42 @@ public record ConsumerSettings(
         PARK
     }
 
-    /** Settings without batches. */
-    public ConsumerSettings(
-            String channel,
-            UnknownTypes unknownTypes,
-            OnFailure onFailure,
-            OptionalInt concurrency,
-            Duration slowAfter,
-            int spareThreads,
-            Optional<Duration> timeout) {
-        this(
-                channel,
-                unknownTypes,
-                onFailure,
-                concurrency,
-                slowAfter,
-                spareThreads,
-                timeout,
-                1,
-                new AbortPolicy(Setting.CONSUMER_ABORTED_TRANSACTION.key(channel), false),
-                ForeignFormat.none(channel));
-    }
-
+    /** The fallback applies if the channel has no {@code on-failure} of its own. */
     static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
-        SettingValue concurrency = config.get(Setting.CONSUMER_CONCURRENCY, channel);
-        SettingValue timeout = config.get(Setting.CONSUMER_TIMEOUT, channel);
+        SettingValue concurrency = value(config, Setting.CONSUMER_CONCURRENCY, channel);
+        SettingValue timeout = value(config, Setting.CONSUMER_TIMEOUT, channel);
         return new ConsumerSettings(
                 channel,
-                config.get(Setting.CONSUMER_UNKNOWN_TYPES, channel)
+                value(config, Setting.CONSUMER_UNKNOWN_TYPES, channel)
                         .choice(UnknownTypes.class, "'auto', 'keep', 'skip' or 'fail'"),
-                onFailure(config.get(Setting.CONSUMER_ON_FAILURE, channel), fallback),
+                onFailure(config, channel).orElse(fallback),
                 concurrency.isSet() ? OptionalInt.of(concurrency.number()) : OptionalInt.empty(),
-                config.get(Setting.CONSUMER_SLOW_AFTER, channel).duration(),
-                config.get(Setting.CONSUMER_SPARE_THREADS, channel).number(),
+                value(config, Setting.CONSUMER_SLOW_AFTER, channel).duration(),
+                value(config, Setting.CONSUMER_SPARE_THREADS, channel).number(),
                 timeout.is("off") || timeout.is("0") ? Optional.empty() : Optional.of(timeout.duration()),
-                config.get(Setting.CONSUMER_BATCH_SIZE, channel).number(),
+                timeout.key(),
+                value(config, Setting.CONSUMER_BATCH_SIZE, channel).number(),
                 AbortPolicy.read(config, Setting.CONSUMER_ABORTED_TRANSACTION.key(channel)),
                 ForeignFormat.read(config, channel));
     }
 
-    /** {@code quarantine} is the older spelling of {@code park}. */
-    private static OnFailure onFailure(SettingValue value, OnFailure fallback) {
+    /** The channel's own key, unless only the general one is set. */
+    static SettingValue value(ConfigReader config, Setting setting, String channel) {
+        SettingValue own = config.get(setting, channel);
+        SettingValue general = config.get(setting, Setting.ALL_CHANNELS);
+        return general.isSet() && !own.isSet() ? general : own;
+    }
+
+    /** Reads one key, without a fallback. {@code quarantine} is the older spelling of {@code park}. */
+    static Optional<OnFailure> onFailure(ConfigReader config, String channel) {
+        SettingValue value = config.get(Setting.CONSUMER_ON_FAILURE, channel);
         if (!value.isSet()) {
-            return fallback;
+            return Optional.empty();
         }
-        return value.is("quarantine")
-                ? OnFailure.PARK
-                : value.choice(OnFailure.class, "'retry', 'park', 'nack' or 'skip'");
+        return Optional.of(
+                value.is("quarantine")
+                        ? OnFailure.PARK
+                        : value.choice(OnFailure.class, "'retry', 'park', 'nack' or 'skip'"));
     }
 
     static String key(String channel, String attribute) {

@@ -93,7 +93,8 @@ public final class RetrySettings {
                         methods.stream().map(each -> each.beanClass().getClassLoader()),
                         Stream.of(ApplicationLoader.of(RetrySettings.class)))
                 .toList();
-        RetryPolicy shared = policy(channel, RetryPolicy.of(ofApplication(reader)), loaders);
+        RetryPolicy general = policy(Setting.ALL_CHANNELS, RetryPolicy.of(ofApplication(reader)), loaders);
+        RetryPolicy shared = policy(channel, general, loaders);
         Map<String, RetryPolicy> consumers = new TreeMap<>();
         names.forEach(name -> consumers.put(name, policy(scope(channel, name), shared, loaders)));
         return new RetryPolicies(shared, Map.copyOf(consumers));

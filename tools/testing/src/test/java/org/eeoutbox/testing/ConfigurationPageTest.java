@@ -87,6 +87,22 @@ class ConfigurationPageTest {
                         Stream.of(Setting.values()).map(Setting::key).toList());
     }
 
+    @Test
+    void theManualListsExactlyTheGeneralKeys() throws IOException {
+        Stream<String> listed = Pattern.compile("(?m)^- .*")
+                .matcher(Files.readString(DOCS.resolve("configuration.md")))
+                .results()
+                .flatMap(item -> Pattern.compile("outbox\\.consumer\\.[a-z.-]+")
+                        .matcher(item.group())
+                        .results())
+                .map(MatchResult::group);
+
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(Setting.general().stream()
+                        .map(each -> each.key(Setting.ALL_CHANNELS))
+                        .toList());
+    }
+
     static Stream<Row> settingRows() throws IOException {
         return rows().filter(row -> !row.documented().matches("outbox\\.(cdc|event)\\..*"));
     }

@@ -93,7 +93,7 @@ class FailuresGuideTest {
     @Test
     void aHangingCallIsLoggedAndInterrupted() throws Exception {
         Project project = shop().without("Shipping")
-                .properties("outbox.consumer.orders.slow-after=100ms\noutbox.consumer.orders.timeout=1s");
+                .properties("outbox.consumer.orders.slow-after=100ms\noutbox.consumer.timeout=1s");
         try (Application shop = project.deploy()) {
             shop.fire(shop.create("ItemOrdered", 42, "slow"));
             shop.startNode();

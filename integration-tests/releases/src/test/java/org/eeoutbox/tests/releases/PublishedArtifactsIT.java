@@ -227,7 +227,7 @@ class PublishedArtifactsIT {
         assertDeliversThroughKafka(
                 withMessaging,
                 build(installed, pom -> pom.replace(STARTER, messagingStarter)),
-                config -> config.replace("outbox.consumer.orders.on-failure=park", ""));
+                config -> config.replace("outbox.consumer.on-failure=park", ""));
     }
 
     private static void assertDeliversThroughKafka(Server server, Path war, UnaryOperator<String> editConfig)

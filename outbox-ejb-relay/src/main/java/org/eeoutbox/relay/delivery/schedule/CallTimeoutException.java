@@ -15,7 +15,7 @@ public final class CallTimeoutException extends OutboxException {
 
     /** The failure of a call that is still running after its timeout, and of each retry until it returns. */
     public static CallTimeoutException stillRunning(Call call, ConsumerSettings settings) {
-        return new CallTimeoutException("The call of " + call.method() + " has exceeded '" + settings.key("timeout")
+        return new CallTimeoutException("The call of " + call.method() + " has exceeded '" + settings.timeoutKey()
                 + "', and has ignored the interrupt. Give its client a read timeout.");
     }
 }

@@ -52,7 +52,7 @@ final class Watchdog {
     boolean inspect(Run run, long now) {
         if (hasTimedOut(run, now)) {
             run.interrupt(
-                    "it has exceeded '" + settings.key("timeout") + "' ("
+                    "it has exceeded '" + settings.timeoutKey() + "' ("
                             + LogText.of(settings.timeout().orElseThrow()) + ")",
                     now);
         }

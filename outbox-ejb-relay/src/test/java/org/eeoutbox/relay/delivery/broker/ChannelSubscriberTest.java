@@ -26,7 +26,7 @@ import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
@@ -50,8 +50,7 @@ class ChannelSubscriberTest {
     /** Allows two attempts. */
     private ChannelSubscriber subscriber(
             OnFailure action, OptionalInt concurrency, Function<Envelope, Optional<Throwable>> consumer) {
-        var settings = new ConsumerSettings(
-                "orders", UnknownTypes.AUTO, action, concurrency, Duration.ofHours(1), 0, Optional.empty());
+        ConsumerSettings settings = TestSettings.of(action, concurrency, Duration.ofHours(1), 0, Optional.empty());
         scheduler = TestDeliveries.scheduler(settings, concurrency.orElse(1), Thread::new, System::nanoTime);
         var consumers = new ChannelSubscriber.Consumers(
                 message -> (Envelope) ((Message<?>) message).getPayload(),

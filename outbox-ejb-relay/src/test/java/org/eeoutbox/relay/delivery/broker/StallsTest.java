@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
-import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.junit.jupiter.api.Test;
 
 class StallsTest {
@@ -19,10 +18,8 @@ class StallsTest {
     private static final Duration SLOW = Duration.ofSeconds(5);
 
     private long now;
-    private final Stalls stalls = new Stalls(
-            new ConsumerSettings(
-                    "orders", UnknownTypes.AUTO, OnFailure.RETRY, OptionalInt.empty(), SLOW, 0, Optional.empty()),
-            () -> now);
+    private final Stalls stalls =
+            new Stalls(TestSettings.of(OnFailure.RETRY, OptionalInt.empty(), SLOW, 0, Optional.empty()), () -> now);
 
     @Test
     void theOldestFailingEventIsNamedOnceItHasOutlastedSlowAfter() {

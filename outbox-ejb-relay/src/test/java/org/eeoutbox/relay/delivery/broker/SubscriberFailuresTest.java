@@ -23,7 +23,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestCalls;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.TestLog;
@@ -53,8 +53,7 @@ class SubscriberFailuresTest {
     private CompletionStage<Void> response = CompletableFuture.completedStage(null);
 
     private static ConsumerSettings settings(OnFailure action, Duration slowAfter) {
-        return new ConsumerSettings(
-                "orders", UnknownTypes.AUTO, action, OptionalInt.empty(), slowAfter, 0, Optional.empty());
+        return TestSettings.of(action, OptionalInt.empty(), slowAfter, 0, Optional.empty());
     }
 
     /** Allows two attempts, and counts each retry as a stall. */

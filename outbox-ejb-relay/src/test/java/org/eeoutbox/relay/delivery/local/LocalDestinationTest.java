@@ -23,7 +23,7 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestCalls;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.call.Delivery;
@@ -52,14 +52,8 @@ import org.junit.jupiter.api.Test;
 /** What the relay's engine sees of a local channel. */
 class LocalDestinationTest {
 
-    private final ConsumerSettings settings = new ConsumerSettings(
-            "orders",
-            UnknownTypes.AUTO,
-            OnFailure.RETRY,
-            OptionalInt.empty(),
-            Duration.ofHours(1),
-            0,
-            Optional.empty());
+    private final ConsumerSettings settings =
+            TestSettings.of(OnFailure.RETRY, OptionalInt.empty(), Duration.ofHours(1), 0, Optional.empty());
     private final Scheduler scheduler = TestDeliveries.scheduler(settings, 2, Thread::new, System::nanoTime);
     private final AtomicBoolean unchanged = new AtomicBoolean();
     private final List<LocalRow> rows = new ArrayList<>();

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Job;
@@ -39,8 +39,8 @@ class StoreGateTest {
 
     private final Tables acme = new Tables("acme", () -> null, this::probe, () -> listed);
     private final Tables globex = new Tables("globex", () -> null, () -> true, () -> true);
-    private final ConsumerSettings settings = new ConsumerSettings(
-            "orders", UnknownTypes.AUTO, OnFailure.RETRY, OptionalInt.of(1), SLOW, 2, Optional.empty());
+    private final ConsumerSettings settings =
+            TestSettings.of(OnFailure.RETRY, OptionalInt.of(1), SLOW, 2, Optional.empty());
     private final StoreGate gate = new StoreGate(settings, clock::get, tenant -> false);
     private final Scheduler scheduler = new Scheduler(
             settings,

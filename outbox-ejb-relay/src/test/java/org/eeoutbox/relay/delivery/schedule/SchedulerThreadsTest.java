@@ -17,7 +17,7 @@ import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestCalls;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.TestLog;
@@ -72,14 +72,8 @@ class SchedulerThreadsTest {
     }
 
     private void create(int concurrency, int spareThreads) {
-        var settings = new ConsumerSettings(
-                "orders",
-                UnknownTypes.AUTO,
-                OnFailure.RETRY,
-                OptionalInt.of(concurrency),
-                SLOW,
-                spareThreads,
-                Optional.of(TIMEOUT));
+        ConsumerSettings settings =
+                TestSettings.of(OnFailure.RETRY, OptionalInt.of(concurrency), SLOW, spareThreads, Optional.of(TIMEOUT));
         scheduler = TestDeliveries.scheduler(settings, concurrency, this::newThread, clock::get);
         source = scheduler.newSource();
     }

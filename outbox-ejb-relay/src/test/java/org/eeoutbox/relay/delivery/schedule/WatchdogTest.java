@@ -15,9 +15,8 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.Call;
-import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
-import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
+import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,14 +30,7 @@ class WatchdogTest {
     private final Semaphore gate = new Semaphore(0);
     private final AtomicLong clock = new AtomicLong();
     private final Scheduler scheduler = TestDeliveries.scheduler(
-            new ConsumerSettings(
-                    "orders",
-                    UnknownTypes.AUTO,
-                    OnFailure.RETRY,
-                    OptionalInt.empty(),
-                    Duration.ofHours(1),
-                    1,
-                    Optional.of(TIMEOUT)),
+            TestSettings.of(OnFailure.RETRY, OptionalInt.empty(), Duration.ofHours(1), 1, Optional.of(TIMEOUT)),
             1,
             Thread::new,
             clock::get);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @OutboxTest(
         beans = Shop.class,
-        config = {"outbox.consumer.orders.on-failure=quarantine", "outbox.consumer.payments.on-failure=quarantine"})
+        config = {"outbox.consumer.on-failure=park", "outbox.consumer.payments.on-failure=quarantine"})
 class KitParkingTest {
     @Inject
     TestOutbox outbox;

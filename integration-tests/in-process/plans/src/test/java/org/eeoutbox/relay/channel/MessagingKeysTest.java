@@ -356,7 +356,7 @@ class MessagingKeysTest {
                 early, new DeploymentFacts.Late(name -> Map.of(), true, channel -> Set.of("billing"), warning -> {}));
     }
 
-    private static DeploymentFacts facts(String channel, String settings, MessagingSupport support) {
+    static DeploymentFacts facts(String channel, String settings, MessagingSupport support) {
         Config config = config(settings("outbox.channels=" + channel + " " + settings));
         return facts(config, List.of(channel), Map.of("borders", "@Channel at Customs.emitter"), support);
     }
@@ -379,7 +379,7 @@ class MessagingKeysTest {
                 support);
     }
 
-    private static Map<String, String> settings(String line) {
+    static Map<String, String> settings(String line) {
         Map<String, String> settings = new HashMap<>();
         for (String setting : line.split(" +", -1)) {
             String[] parts = setting.split("=", 2);
@@ -398,7 +398,7 @@ class MessagingKeysTest {
     static Config config(Map<String, String> settings) {
         Map<String, String> variables = new HashMap<>(settings);
         // As on Payara, which finds a variable only by the names that MicroProfile Config specifies.
-        variables.keySet().removeIf(name -> !name.matches("MP_\\w+"));
+        variables.keySet().removeIf(name -> !name.matches("(MP|OUTBOX|SMALLRYE|_PROD)_\\w+"));
         Map<String, String> file = new HashMap<>(settings);
         file.keySet().removeAll(variables.keySet());
         return new SmallRyeConfigBuilder()
