@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.eeoutbox.internal.log.Frames;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,13 +33,6 @@ public final class StackTrace {
 
     /** The room for a line that says how many frames are left out. */
     private static final int GAP = 25;
-
-    /** The JDK, servers, providers, drivers and the outbox itself, and the proxies that they generate. */
-    private static final Pattern PLATFORM =
-            Pattern.compile("(java|javax|jakarta|jdk|sun|com\\.sun|org\\.jboss|org\\.wildfly"
-                    + "|org\\.glassfish|fish\\.payara|com\\.ibm|io\\.openliberty|com\\.arjuna|org\\.hibernate|org\\.eclipse"
-                    + "|org\\.apache|io\\.smallrye|io\\.undertow|org\\.postgresql|com\\.mysql|org\\.mariadb|org\\.h2"
-                    + "|org\\.eeoutbox\\.(relay|jpa|internal))\\..*|.*\\$Proxy.*");
 
     /** Stands for the trace of an earlier failure, as a suppressed exception of the one that reports that failure. */
     private static final class Recorded extends Exception {
@@ -160,7 +153,7 @@ public final class StackTrace {
     private static int[] byImportance(List<StackTraceElement> frames, List<String> lines, List<String> enclosing) {
         Set<String> seen = new HashSet<>();
         IntStream own = IntStream.range(0, frames.size())
-                .filter(i -> !PLATFORM.matcher(frames.get(i).getClassName()).matches() && seen.add(lines.get(i)));
+                .filter(i -> !Frames.isPlatform(frames.get(i).getClassName()) && seen.add(lines.get(i)));
         IntStream others = IntStream.range(0, frames.size()).filter(i -> !enclosing.contains(lines.get(i)));
         return IntStream.concat(
                         IntStream.concat(IntStream.range(0, Math.min(FIRST_FRAMES, frames.size())), own), others)

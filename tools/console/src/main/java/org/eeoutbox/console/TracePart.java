@@ -2,19 +2,12 @@ package org.eeoutbox.console;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import org.eeoutbox.internal.log.Frames;
 
 /** Consecutive lines of a stack trace, which a page either shows or folds. */
 record TracePart(boolean folded, int lines, String text) {
 
-    /** Frames of the JDK, servers, providers, drivers, the outbox and generated proxies. No line of a message begins with a tab. */
-    private static final Pattern FOLDED = Pattern.compile("\tat (java|javax|jakarta|jdk|sun|fish\\.payara"
-            + "|com\\.(sun|ibm|arjuna|mysql|rabbitmq|zaxxer)"
-            + "|io\\.(openliberty|smallrye|undertow|agroal|netty|vertx)"
-            + "|org\\.(jboss|wildfly|xnio|glassfish|hibernate|eclipse|apache|postgresql|mariadb|h2)"
-            + "|org\\.eeoutbox\\.(relay|jpa|internal|spi|kafka|jms|rabbitmq|smallrye))\\..*"
-            + "|\tat .*(\\$Proxy|\\$\\$_Weld|\\$\\$\\$view).*"
-            + "|\t\\.\\.\\. \\d+ more");
+    private static final String FRAME = "\tat ";
 
     /** Splits a stored trace, so that its messages and the application's frames are shown. */
     static List<TracePart> split(String trace) {
@@ -31,7 +24,10 @@ record TracePart(boolean folded, int lines, String text) {
         return parts;
     }
 
+    /** No line of a message begins with a tab. */
     private static boolean isFolded(String line) {
-        return FOLDED.matcher(line).matches();
+        return line.startsWith(FRAME)
+                ? Frames.isPlatform(line.substring(FRAME.length()))
+                : line.matches("\t\\.\\.\\. \\d+ more");
     }
 }
