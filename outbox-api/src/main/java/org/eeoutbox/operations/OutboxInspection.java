@@ -1,6 +1,7 @@
 package org.eeoutbox.operations;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.spi.Tenants;
@@ -55,6 +56,15 @@ public interface OutboxInspection {
      * @return the overview
      */
     Overview overview();
+
+    /**
+     * Lists the consumers that running relays have registered. One that was removed stays listed for up to 30 minutes.
+     *
+     * @return the consumers' names by channel, both sorted; empty before schema version 6, or if the database user may not read them
+     */
+    default Map<String, List<String>> consumersByChannel() {
+        return Map.of();
+    }
 
     /**
      * Groups all quarantined events by channel, event type and error kind.

@@ -6,6 +6,7 @@ import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.internal.tenant.Stores;
@@ -84,6 +85,11 @@ public class GuardedInspection implements OutboxInspection {
                         "read the overview",
                         session ->
                                 new OverviewQuery(session.sql(), session.sql().now()).read());
+    }
+
+    @Override
+    public Map<String, List<String>> consumersByChannel() {
+        return access().run(VIEWER, Subject.NONE, Summaries::consumersByChannel);
     }
 
     @Override

@@ -31,6 +31,8 @@ public class ConsoleServlet extends HttpServlet {
     @Inject
     transient Backend backend;
 
+    transient DashboardCache dashboards = new DashboardCache(System::nanoTime);
+
     /** For the container. */
     public ConsoleServlet() {}
 
@@ -44,7 +46,7 @@ public class ConsoleServlet extends HttpServlet {
         HEADERS.forEach(response::setHeader);
         Exchange exchange = new Exchange(request, response);
         boolean api = path.startsWith(API);
-        Frontend frontend = api ? new JsonApi(backend, exchange) : new Pages(backend, exchange);
+        Frontend frontend = api ? new JsonApi(backend, exchange) : new Pages(backend, exchange, dashboards);
         try {
             if (assetType != null) {
                 exchange.allow("GET", "HEAD");
@@ -56,6 +58,9 @@ public class ConsoleServlet extends HttpServlet {
             }
         } catch (RuntimeException e) {
             frontend.fail(HttpError.of(e));
+        }
+        if (request.getMethod().equals("POST")) {
+            dashboards.clear();
         }
     }
 

@@ -1,14 +1,17 @@
 package org.eeoutbox.console;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.eeoutbox.console.Queries.Channel;
 import org.eeoutbox.console.Queries.Channels;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.operations.ChannelStatus;
@@ -22,34 +25,89 @@ import org.eeoutbox.operations.Count;
  */
 record Dashboard(List<Group> groups, Count quarantined, int troubled) {
 
-    /** A channel's own row and then its consumers'. One that this database only receives has no row of its own. */
-    record Group(String channel, boolean outgoing, List<Row> rows) {}
+    /**
+     * A channel and its consumers.
+     *
+     * @param own empty if this database does not publish the channel
+     * @param counts with the consumers' parked events
+     * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
+     */
+    record Group(String channel, Optional<Channel> own, Counts counts, List<Row> rows, boolean behind) {}
 
-    /** A consumer's status is that of its parked events. */
-    record Row(Optional<String> consumer, ChannelStatus status, Optional<RelayStatus.Channel> node) {}
+    /**
+     * A consumer.
+     *
+     * @param own its parked events; empty if it has never had any
+     * @param registered whether a running relay has it
+     */
+    record Row(String consumer, Optional<Channel> own, boolean registered) {}
+
+    record Counts(String name, Count pending, Count waiting, Count quarantined, Count blocked) {
+
+        static Counts of(String name, List<Channel> channels) {
+            return new Counts(
+                    name,
+                    sum(channels, ChannelStatus::pending),
+                    sum(channels, ChannelStatus::waiting),
+                    sum(channels, ChannelStatus::quarantined),
+                    sum(channels, ChannelStatus::blocked));
+        }
+
+        private static Count sum(List<Channel> channels, Function<ChannelStatus, Count> figure) {
+            List<Count> counts =
+                    channels.stream().map(Channel::status).map(figure).toList();
+            return new Count(
+                    counts.stream().mapToLong(Count::value).sum(),
+                    counts.stream().anyMatch(Count::capped));
+        }
+    }
 
     static Dashboard of(Channels overview) {
-        Map<String, List<Row>> rows = new TreeMap<>();
+        Map<String, Channel> stored = new HashMap<>();
         Set<String> troubled = new HashSet<>();
         overview.stalledConsumers().forEach(stalled -> troubled.add(stalled.channel()));
-        long quarantined = 0;
-        boolean capped = false;
-        // In the order of names, a channel precedes its consumers.
         for (Channel channel : overview.channels()) {
-            ChannelStatus status = channel.status();
-            Optional<ParkingChannel> parking = ParkingChannel.parse(status.name());
-            rows.computeIfAbsent(parking.map(ParkingChannel::channel).orElse(status.name()), name -> new ArrayList<>())
-                    .add(new Row(parking.map(ParkingChannel::consumer), status, channel.node()));
-            quarantined += status.quarantined().value();
-            capped |= status.quarantined().capped();
+            stored.put(channel.status().name(), channel);
             if (needsAttention(channel)) {
-                troubled.add(status.name());
+                troubled.add(channel.status().name());
             }
         }
         List<Group> groups = new ArrayList<>();
-        rows.forEach(
-                (name, own) -> groups.add(new Group(name, own.get(0).consumer().isEmpty(), own)));
-        return new Dashboard(groups, new Count(quarantined, capped), troubled.size());
+        names(overview).forEach((channel, consumers) -> {
+            List<Row> rows = new ArrayList<>();
+            List<Channel> counted = new ArrayList<>();
+            Optional<Channel> own = Optional.ofNullable(stored.get(channel));
+            own.ifPresent(counted::add);
+            consumers.forEach((parking, consumer) -> {
+                Optional<Channel> parked = Optional.ofNullable(stored.get(parking));
+                parked.ifPresent(counted::add);
+                boolean registered =
+                        overview.consumers().getOrDefault(channel, List.of()).contains(consumer);
+                rows.add(new Row(consumer, parked, registered));
+            });
+            boolean behind =
+                    !overview.stalledConsumers().isEmpty() || consumers.keySet().stream().anyMatch(troubled::contains);
+            groups.add(new Group(channel, own, Counts.of(channel, counted), rows, behind));
+        });
+        return new Dashboard(groups, Counts.sum(overview.channels(), ChannelStatus::quarantined), troubled.size());
+    }
+
+    /** Each channel's consumers, by the name of their parking channel. That may be shortened, so a registered name comes first. */
+    private static Map<String, Map<String, String>> names(Channels overview) {
+        Map<String, ParkingChannel> consumers = new HashMap<>();
+        overview.consumers()
+                .forEach((channel, names) -> names.forEach(
+                        name -> consumers.put(Parking.channel(channel, name), new ParkingChannel(channel, name))));
+        Map<String, Map<String, String>> channels = new TreeMap<>();
+        for (Channel channel : overview.channels()) {
+            String name = channel.status().name();
+            ParkingChannel.parse(name)
+                    .ifPresentOrElse(
+                            parts -> consumers.putIfAbsent(name, parts), () -> channels.put(name, new TreeMap<>()));
+        }
+        consumers.forEach((parking, parts) -> channels.computeIfAbsent(parts.channel(), name -> new TreeMap<>())
+                .put(parking, parts.consumer()));
+        return channels;
     }
 
     private static boolean needsAttention(Channel channel) {

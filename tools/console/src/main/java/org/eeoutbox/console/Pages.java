@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOperationException;
-import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.operations.OutboxInspection;
+import org.eeoutbox.spi.Tenants;
 
 /** The HTML routes. */
 final class Pages implements Frontend {
@@ -15,8 +15,10 @@ final class Pages implements Frontend {
     private final Backend backend;
     private final Exchange exchange;
     private final HtmlResponse html;
+    private final DashboardCache dashboards;
 
-    Pages(Backend backend, Exchange exchange) {
+    Pages(Backend backend, Exchange exchange, DashboardCache dashboards) {
+        this.dashboards = dashboards;
         this.backend = backend;
         this.exchange = exchange;
         this.html = new HtmlResponse(exchange);
@@ -58,9 +60,9 @@ final class Pages implements Frontend {
             html.putAll(result);
             if (result instanceof Queries.Channels overview) {
                 html.put("chartData", JsonText.write(overview));
-                html.put("dashboard", Dashboard.of(overview));
+                html.put("dashboard", dashboards.put(storeName(in), overview));
             } else {
-                countTrouble(store);
+                countTrouble(store, in);
             }
             html.finish(200, query.path());
         } catch (RuntimeException e) {
@@ -76,13 +78,12 @@ final class Pages implements Frontend {
         }
     }
 
-    /** A page that the database could serve must not fail for the counts in its navigation. */
-    private void countTrouble(Backend store) {
-        try {
-            html.put("dashboard", Dashboard.of(new Queries(store).overview()));
-        } catch (OutboxStoreException reportedByTheOverview) {
-            html.put("dashboard", null);
-        }
+    private void countTrouble(Backend store, Parameters in) {
+        html.put("dashboard", dashboards.get(storeName(in), store).orElse(null));
+    }
+
+    private String storeName(Parameters in) {
+        return backend.storeFor(in).orElse(Tenants.DEFAULT_STORE);
     }
 
     /** Opens the only match, lists several, or explains why there may be none. */
@@ -95,7 +96,7 @@ final class Pages implements Frontend {
             Parameters in = Search.inTenantsStore(backend, given);
             Backend store = new StoreChoice(backend, html).choose(Query.SEARCH, in);
             found = Search.run(store, in);
-            countTrouble(store);
+            countTrouble(store, in);
         } catch (OutboxOperationException noSuchTenantOrStore) {
             found = new Search(List.of(), List.of(), List.of(String.valueOf(noSuchTenantOrStore.getMessage())));
         }

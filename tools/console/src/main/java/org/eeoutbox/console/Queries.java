@@ -37,6 +37,7 @@ record Queries(Backend backend) {
     record Channels(
             Instant at,
             List<Channel> channels,
+            Map<String, List<String>> consumers,
             List<StalledConsumer> stalledConsumers,
             List<IncomingSummary> incoming,
             Optional<List<StoreSummary>> stores) {}
@@ -117,6 +118,7 @@ record Queries(Backend backend) {
                 overview.channels().stream()
                         .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
                         .toList(),
+                backend.inspection.consumersByChannel(),
                 backend.relay.stalledConsumers(),
                 backend.relay.incoming().stream().map(IncomingSummary::of).toList(),
                 StoreSummary.all(backend.relay));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.authenticator.BasicAuthenticator;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class EmbeddedConsole {
 
     static final Tables TABLES = new Tables("console");
+    static final AtomicLong NANOS = new AtomicLong();
     static final URI BASE = start();
     static final Client OPERATOR = new Client(BASE, "operator");
     static final Client VIEWER = new Client(BASE, "viewer");
@@ -39,6 +41,7 @@ abstract class EmbeddedConsole {
     @BeforeEach
     void resetTables() {
         TABLES.reset();
+        NANOS.addAndGet(DashboardCache.MAX_AGE.toNanos());
     }
 
     /** Parameters with which a route finds the blocked aggregate. */
@@ -118,6 +121,7 @@ abstract class EmbeddedConsole {
                 new SlowRelay(),
                 List.of(new FailingConsumer()),
                 false);
+        servlet.dashboards = new DashboardCache(NANOS::get);
         Context context = tomcat.addContext(path, null);
         Tomcat.addServlet(context, "console", servlet);
         context.addServletMappingDecoded("/ops/*", "console");

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.eeoutbox.console.Client.Reply;
+import org.eeoutbox.internal.consumer.Parking;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,9 +49,14 @@ class OverviewTest extends EmbeddedConsole {
     void troubleHasAColourAndLeadsToItsEvents() {
         Document page = VIEWER.get("").html();
 
-        assertThat(page.select("td .badge.bad").eachText()).containsExactly("15");
+        assertThat(page.select("tr:has(td .badge.bad)"))
+                .map(row -> row.select("th, .badge.bad").text())
+                .containsExactly("orders 15", "billing 15");
+        assertThat(page.expectFirst(".channel").text()).contains("Publishing is up to date.");
         assertThat(page.select(".notice.bad:not([hidden])").text()).startsWith("15 quarantined events");
-        assertThat(VIEWER.get(page.expectFirst("td a.bad").attr("href")).html().select("tbody tr"))
+        assertThat(VIEWER.get(page.expectFirst(".consumer a.bad").attr("href"))
+                        .html()
+                        .select("tbody tr"))
                 .hasSize(15);
     }
 
@@ -64,7 +71,42 @@ class OverviewTest extends EmbeddedConsole {
 
         TABLES.sql("UPDATE outbox_channel SET paused_since = NULL");
         Route.names("quarantine blocked").forEach(table -> TABLES.sql("DELETE FROM outbox_" + table));
+        NANOS.addAndGet(DashboardCache.MAX_AGE.toNanos());
         assertThat(VIEWER.get("audit").html().select("nav .badge")).isEmpty();
+    }
+
+    @Test
+    void theCountsAreReadAgainOnlyByTheOverviewOrAfterAnAction() {
+        Supplier<String> count =
+                () -> VIEWER.get("audit").html().select("nav .bad").text();
+        assertThat(count.get()).isEqualTo("15");
+        TABLES.sql("DELETE FROM outbox_quarantine WHERE sequence IS NULL");
+        assertThat(count.get()).isEqualTo("15");
+
+        VIEWER.get("");
+        assertThat(count.get()).isEqualTo("1");
+
+        OPERATOR.api("discard", valid(Action.DISCARD).values());
+        assertThat(count.get()).isEmpty();
+    }
+
+    @Test
+    void everyRegisteredConsumerHasOneRow() {
+        String longName = "x".repeat(100);
+        for (String consumer : List.of("billing", "shipping", longName, "removed")) {
+            TABLES.processed("orders", consumer, Tables.PUBLISHED);
+        }
+        TABLES.sql("UPDATE outbox_consumer SET seen_at = DATEADD(HOUR, -1, NOW()) WHERE consumer = 'removed'");
+        TABLES.sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", Parking.channel("orders", longName));
+
+        assertThat(VIEWER.get("")
+                        .html()
+                        .expectFirst(".channels tbody")
+                        .select("th")
+                        .eachText())
+                .containsExactly("orders", Tables.MARKUP, "billing", "shipping", longName);
+        assertThat(VIEWER.get("api/overview").json().getJsonObject("consumers").getJsonArray("orders"))
+                .hasSize(3);
     }
 
     @Test

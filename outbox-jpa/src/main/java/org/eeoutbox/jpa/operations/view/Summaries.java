@@ -6,16 +6,21 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.QuarantineCause;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
-/** Groups the quarantine by cause, and the inbox by consumer. */
+/** Groups the quarantine by cause, the consumers by channel, and the inbox by consumer. */
 public final class Summaries {
 
     private static final int MAX_CAUSES = 100;
@@ -38,6 +43,19 @@ public final class Summaries {
                         + sql.syntax().prefix("error", EventInfo.Failure.LISTED_ERROR)
                         + ") AS example FROM outbox_quarantine GROUP BY channel, type, error_kind ORDER BY 4 DESC, 1, 2, 3"
                         + sql.syntax().limit(MAX_CAUSES));
+    }
+
+    public static Map<String, List<String>> consumersByChannel(Operator operator) {
+        return Lookup.run(operator, "list the registered consumers", lookup -> {
+            Map<String, List<String>> names = new TreeMap<>();
+            if (lookup.session().hasVersion(ConsumerTable.SCHEMA_VERSION)) {
+                for (ServedConsumer each : lookup.read("outbox_consumer", () -> ConsumerTable.running(lookup.sql()))) {
+                    names.computeIfAbsent(each.channel(), channel -> new ArrayList<>())
+                            .add(each.name());
+                }
+            }
+            return names;
+        });
     }
 
     public static List<ConsumerInfo> consumers(Session session) throws SQLException {

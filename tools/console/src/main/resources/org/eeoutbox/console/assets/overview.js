@@ -4,7 +4,7 @@
 const REFRESH_MILLIS = 5000;
 const TIMEOUT_MILLIS = 30000;
 const SAMPLES = 60;
-const HEIGHT = 150;
+const HEIGHT = 120;
 const COLORS = ["#5c7cfa", "#12a58a", "#e8890c", "#c255d6", "#e64980", "#1098ad"];
 
 const byId = (id) => document.getElementById(id);
@@ -62,8 +62,10 @@ function draw(overview) {
   pendingAges.set(times.at(-1), new Map(channels.map(({ status }) => [status.name, status.lag])));
   [...pendingAges.keys()].filter((time) => time < times[0]).forEach((time) => pendingAges.delete(time));
 
+  // Most consumers have no parked events, and would fill the legend with flat lines.
+  const shown = relayed.filter(({ status, node }) => !status.name.includes("@") || node.samples.some((sample) => sample.perSecond));
   const sampled = (figure) =>
-    relayed.map(({ status, node, color }) => ({ label: title(status), color, values: node.samples.map((sample) => sample[figure]) }));
+    shown.map(({ status, node, color }) => ({ label: title(status), color, values: node.samples.map((sample) => sample[figure]) }));
   const pending = channels.map(({ status, color }) => ({
     label: `${title(status)}, pending`,
     color,
