@@ -29,6 +29,12 @@ enum Action implements Route {
             "Discard all",
             FILTERS + " all",
             "Deletes the matching quarantined events. Consumers that have processed one keep their effect."),
+    REPUBLISH_SELECTED(
+            "Republish selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
+    DISCARD_SELECTED(
+            "Discard selected",
+            "ids until",
+            "Deletes the selected quarantined events. Consumers that have processed one keep their effect."),
     REPLAY(
             "Replay",
             FILTERS,
@@ -66,7 +72,12 @@ enum Action implements Route {
     }
 
     boolean isBulk() {
-        return this == REPUBLISH_ALL || this == DISCARD_ALL || this == REPLAY;
+        return changesQuarantined() || this == REPLAY;
+    }
+
+    private boolean changesQuarantined() {
+        return Set.of(REPUBLISH_ALL, DISCARD_ALL, REPUBLISH_SELECTED, DISCARD_SELECTED)
+                .contains(this);
     }
 
     /** Whether the page shows a dry run's counts before it offers the action itself. */
@@ -76,11 +87,11 @@ enum Action implements Route {
 
     /** Whether a form may run twice. A reveal changes nothing, and the others match only what was quarantined before their preview. */
     boolean isRepeatable() {
-        return this == REVEAL || this == REPUBLISH_ALL || this == DISCARD_ALL;
+        return this == REVEAL || changesQuarantined();
     }
 
     boolean isIrreversible() {
-        return Set.of(DISCARD, DISCARD_ALL, ERASE, ERASE_EVENT, RESTART_SEQUENCES, REPROCESS)
+        return Set.of(DISCARD, DISCARD_ALL, DISCARD_SELECTED, ERASE, ERASE_EVENT, RESTART_SEQUENCES, REPROCESS)
                 .contains(this);
     }
 }

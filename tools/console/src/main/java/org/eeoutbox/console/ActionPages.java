@@ -89,6 +89,8 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
                             .show(in.id())
                             .orElseThrow(() -> HttpError.noEvent(in.id()))
                             .event());
+        } else if (action.parameters().contains(Selection.FIELD)) {
+            html.put("selected", Selection.of(backend.operations, in).events());
         }
     }
 

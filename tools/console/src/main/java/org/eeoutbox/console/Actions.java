@@ -44,6 +44,8 @@ record Actions(Backend backend) {
             case RESUME -> operations.resume(in.required("channel"), intent);
             case REPUBLISH_ALL -> Progress.of(true, operations.republish(quarantined(in), intent, progress));
             case DISCARD_ALL -> Progress.of(true, operations.discard(quarantined(in), intent, progress));
+            case REPUBLISH_SELECTED -> Selection.of(operations, in).apply(id -> operations.republish(id, intent));
+            case DISCARD_SELECTED -> Selection.of(operations, in).apply(id -> operations.discard(id, intent));
             case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
             case REPROCESS -> operations.reprocess(in.id(), in.required("consumer"), intent);
             case ERASE -> erase(in, intent);

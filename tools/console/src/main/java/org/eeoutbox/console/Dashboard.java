@@ -85,8 +85,8 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
                         overview.consumers().getOrDefault(channel, List.of()).contains(consumer);
                 rows.add(new Row(consumer, parked, registered));
             });
-            boolean behind =
-                    !overview.stalledConsumers().isEmpty() || consumers.keySet().stream().anyMatch(troubled::contains);
+            boolean behind = !overview.stalledConsumers().isEmpty()
+                    || consumers.keySet().stream().anyMatch(troubled::contains);
             groups.add(new Group(channel, own, Counts.of(channel, counted), rows, behind));
         });
         return new Dashboard(groups, Counts.sum(overview.channels(), ChannelStatus::quarantined), troubled.size());

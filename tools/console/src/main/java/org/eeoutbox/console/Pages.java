@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.spi.Tenants;
 
@@ -56,6 +58,9 @@ final class Pages implements Frontend {
                         .only("limit " + Route.FILTERS)
                         .query());
         try {
+            if (query == Query.EVENTS || query == Query.SCHEDULED) {
+                prepareList(query, store, in);
+            }
             Record result = new Queries(store).run(query, in);
             html.putAll(result);
             if (result instanceof Queries.Channels overview) {
@@ -75,6 +80,18 @@ final class Pages implements Frontend {
             }
             html.put("alert", error.detail);
             html.finish(error.status, query.path());
+        }
+    }
+
+    private void prepareList(Query query, Backend store, Parameters in) {
+        EventCriteria all = query == Query.EVENTS
+                ? EventCriteria.in(in.state())
+                : EventCriteria.in(EventState.WAITING).scheduled();
+        countTrouble(store, in);
+        html.put("suggestions", Suggestions.of(store.operations, all, dashboards.get(storeName(in), store)));
+        if (exchange.isOperator() && all.state() == EventState.QUARANTINED) {
+            html.put("selectable", true);
+            html.put("csrf", Csrf.token(exchange.request, exchange.response));
         }
     }
 

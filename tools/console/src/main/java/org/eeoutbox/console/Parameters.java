@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,24 @@ record Parameters(Map<String, String> values) {
 
     /** Empty if the ID is some other text. */
     Optional<UUID> uuid() {
-        var matcher = ID.matcher(required("id").strip());
+        return uuid(required("id"));
+    }
+
+    /** The IDs of a form's checkboxes, or of a JSON array. */
+    List<UUID> ids() {
+        List<UUID> ids = Stream.of(optional(Selection.FIELD).orElse("").split("[\\s,\"\\[\\]]", -1))
+                .filter(text -> !text.isEmpty())
+                .map(text -> uuid(text).orElseThrow(() -> invalid(Selection.FIELD, "a list of events' UUIDs")))
+                .distinct()
+                .toList();
+        if (ids.isEmpty() || ids.size() > OutboxInspection.MAX_PAGE) {
+            throw HttpError.badRequest("Select from 1 to " + OutboxInspection.MAX_PAGE + " events.");
+        }
+        return ids;
+    }
+
+    private static Optional<UUID> uuid(String text) {
+        var matcher = ID.matcher(text.strip());
         return matcher.matches()
                 ? Optional.of(UUID.fromString(matcher.replaceFirst("$1-$2-$3-$4-$5")))
                 : Optional.empty();

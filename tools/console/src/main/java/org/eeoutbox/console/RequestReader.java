@@ -14,13 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.operations.OutboxInspection;
 
 /** Reads parameters in UTF-8 and within limits, whatever the container's defaults are. */
 final class RequestReader {
 
     static final int MAX_BODY = 8 << 20;
     static final int MAX_QUERY = 8 << 10;
-    private static final int MAX_PARAMETERS = 32;
+    private static final int MAX_PARAMETERS = 32 + OutboxInspection.MAX_PAGE;
 
     private RequestReader() {}
 
@@ -48,7 +49,9 @@ final class RequestReader {
         Map<String, String> fields = decode(body(request));
         if (fields.isEmpty()) {
             // A filter or login mechanism that asked for a parameter has consumed the body.
-            request.getParameterMap().forEach((name, all) -> fields.put(name, asUtf8(request, all[0])));
+            request.getParameterMap()
+                    .forEach((name, all) -> fields.put(
+                            name, name.equals(Selection.FIELD) ? String.join(",", all) : asUtf8(request, all[0])));
             fields.keySet().removeAll(values.keySet());
         }
         // Browsers submit every line break as CR LF.
@@ -104,7 +107,9 @@ final class RequestReader {
     }
 
     private static void add(Map<String, String> values, String name, String value) {
-        if (values.put(name, value) != null) {
+        if (name.equals(Selection.FIELD)) {
+            values.merge(name, value, (earlier, later) -> earlier + "," + later);
+        } else if (values.put(name, value) != null) {
             throw HttpError.badRequest("'%.50s' is given twice.".formatted(name));
         }
     }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.ConsumerView;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
- * {@code name.label}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
+ * {@code name.label}, {@code channel.parkedFor}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
  * and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
@@ -119,6 +120,10 @@ final class Templates {
                 return (value, key) -> relative((Instant) value, Instant.now());
             } else if (context instanceof String && name.equals("traceParts")) {
                 return (value, key) -> TracePart.split((String) value);
+            } else if (context instanceof String && name.equals("parkedFor")) {
+                return (value, key) -> ParkingChannel.parse((String) value)
+                        .map(ParkingChannel::consumer)
+                        .orElse("");
             } else if (context instanceof IncomingStatus.State && name.equals("text")) {
                 return (value, key) -> ((IncomingStatus.State) value).text();
             } else if (context instanceof AggregateKey && name.equals("query")) {

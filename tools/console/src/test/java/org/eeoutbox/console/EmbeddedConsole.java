@@ -53,6 +53,7 @@ abstract class EmbeddedConsole {
                 "id",
                 (route == Action.ERASE_EVENT || route == Action.REPROCESS ? Tables.PUBLISHED : Tables.POISON)
                         .toString());
+        values.put("ids", Tables.POISON.toString());
         values.put("from", "2020-01-01");
         values.put("payload", JsonText.write(List.of(Tables.MARKUP)));
         values.put("includeUnpublished", "true");

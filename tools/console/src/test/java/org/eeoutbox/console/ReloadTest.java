@@ -78,7 +78,8 @@ class ReloadTest extends EmbeddedConsole {
         Reply reloaded = OPERATOR.submit(form, fields);
 
         assertThat(reloaded.status()).isEqualTo(200);
-        assertThat(reloaded.text()).containsAnyOf(REPEATED, "Finished: 0 of 0");
+        assertThat(reloaded.text())
+                .containsAnyOf(REPEATED, "Finished: 0 of 0", "Finished: 0 of 1 matching events. 1 skipped");
         assertThat(TABLES.audited()).isEqualTo(audited);
         assertThat(deliver()).isEmpty();
         assertThat(TABLES.sql("SELECT id FROM outbox_quarantine WHERE sequence IS NULL"))
