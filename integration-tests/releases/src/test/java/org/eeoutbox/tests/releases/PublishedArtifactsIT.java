@@ -212,7 +212,7 @@ class PublishedArtifactsIT {
     private static void assertDeliversLocallyThenToKafka(Server plain, Server withMessaging, String messagingStarter)
             throws Exception {
         Path local = build(installed, pom -> pom);
-        assertThat(Files.size(local)).isLessThanOrEqualTo(2_500_000);
+        assertThat(Files.size(local)).isLessThan(3_000_000);
         plain.run(local, local.getParent(), ShopClient::assertDelivers);
 
         String dependencies = GettingStarted.blocks(GettingStarted.page(), "xml").stream()

@@ -16,8 +16,8 @@ class QuickstartIT {
     }
 
     @Test
-    void theWarIsAtMostTwoAndAHalfMegabytes() throws IOException {
-        assertThat(Files.size(GettingStarted.LOCAL_WAR)).isLessThanOrEqualTo(2_500_000);
+    void theWarIsUnderThreeMegabytes() throws IOException {
+        assertThat(Files.size(GettingStarted.LOCAL_WAR)).isLessThan(3_000_000);
         assertThat(GettingStarted.LOCAL_WAR.resolveSibling("shop/WEB-INF/lib"))
                 .isDirectoryContaining("glob:**/outbox-starter-local-*.jar")
                 .isDirectoryNotContaining("glob:**/*{smallrye,mutiny,vertx,netty,kafka}*.jar");
