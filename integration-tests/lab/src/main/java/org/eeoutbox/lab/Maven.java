@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Maven(Path repository) {
     /** With the local repository of the running build, which Surefire and Failsafe pass to their tests. */
-    static Maven ofThisBuild() {
+    public static Maven ofThisBuild() {
         return new Maven(
                 Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository")));
     }

@@ -60,6 +60,25 @@ public final class WildFly {
         return this;
     }
 
+    /** Removes every MicroProfile subsystem and extension, and the modules of MicroProfile and of SmallRye Config. */
+    public WildFly withoutMicroProfile() throws IOException {
+        XmlFile xml = new XmlFile(home.resolve("standalone/configuration").resolve(configuration));
+        xml.remove("//extension[contains(@module, 'microprofile')]");
+        xml.removeNamespaces("//subsystem", "microprofile");
+        xml.save();
+        for (String modules : List.of(
+                "org/eclipse/microprofile",
+                "org/wildfly/extension/microprofile",
+                "org/wildfly/microprofile",
+                "org/jboss/resteasy/microprofile",
+                "org/jboss/resteasy/resteasy-client-microprofile",
+                "io/smallrye/config",
+                "io/smallrye/reactive/messaging")) {
+            Directories.delete(home.resolve("modules/system/layers/base").resolve(modules));
+        }
+        return this;
+    }
+
     /** Installs the JDBC driver, under the name {@link DatabaseProduct#id()}. */
     public WildFly driver(DatabaseProduct product) {
         drivers.add(product);

@@ -56,6 +56,13 @@ final class XmlFile {
         select(xpath).forEach(element -> element.getParentNode().removeChild(element));
     }
 
+    /** Removes the selected elements whose namespace contains a text. XPath does not see {@code xmlns}. */
+    void removeNamespaces(String xpath, String text) {
+        select(xpath).stream()
+                .filter(element -> element.getAttribute("xmlns").contains(text))
+                .forEach(element -> element.getParentNode().removeChild(element));
+    }
+
     void save() throws IOException {
         try {
             TransformerFactory.newDefaultInstance()

@@ -8,8 +8,8 @@ public final class ConfigApi {
 
     private static final String MISSING =
             "The outbox needs MicroProfile Config, which the server does not provide to this"
-                    + " application. On Open Liberty, add <feature>mpConfig-3.1</feature> to server.xml; on WildFly, enable the"
-                    + " subsystem microprofile-config-smallrye.";
+                    + " application. On Open Liberty, add <feature>mpConfig-3.1</feature> to server.xml. On a server that has"
+                    + " none, add the dependency io.smallrye.config:smallrye-config-core:3.15.1 to the application.";
 
     private ConfigApi() {}
 

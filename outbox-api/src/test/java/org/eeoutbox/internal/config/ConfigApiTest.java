@@ -18,7 +18,9 @@ class ConfigApiTest {
         try (URLClassLoader loader = new URLClassLoader(outboxAlone, ClassLoader.getPlatformClassLoader())) {
             Method require = loader.loadClass(ConfigApi.class.getName()).getMethod("require");
 
-            assertThatThrownBy(() -> require.invoke(null)).cause().hasMessageContaining("mpConfig-3.1");
+            assertThatThrownBy(() -> require.invoke(null))
+                    .cause()
+                    .hasMessageContainingAll("mpConfig-3.1", "io.smallrye.config:smallrye-config-core");
         }
         assertThatNoException().isThrownBy(ConfigApi::require);
     }
