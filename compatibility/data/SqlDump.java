@@ -41,6 +41,9 @@ final class SqlDump {
             if (dump.hasVersion(6)) {
                 dump.rows("outbox_consumer");
             }
+            if (dump.hasVersion(7)) {
+                dump.rows("outbox_subscription");
+            }
             // MySQL has no sequence: AUTO_INCREMENT continues above the rows that were inserted.
             if (!database.equals("mysql")) {
                 dump.position();

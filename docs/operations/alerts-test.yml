@@ -14,6 +14,7 @@ tests:
       - {series: 'outbox_publish_failures_total{channel="orders", kind="TimeoutException"}', values: '0+30x120'}
       - {series: 'outbox_events_rejected_total{reason="payload"}', values: '3x120'}
       - {series: 'outbox_channel_paused{channel="orders", instance="a"}', values: '0x120'}
+      - {series: 'outbox_consumer_paused{channel="orders", consumer="billing"}', values: '0x120'}
       - {series: 'outbox_events_captured_total{channel="orders", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '0x120'}
       - {series: 'outbox_consumer_retry_age_seconds{channel="orders"}', values: '30x120'}
@@ -34,6 +35,7 @@ tests:
       - {eval_time: 110m, alertname: OutboxPublishFailures}
       - {eval_time: 110m, alertname: OutboxEventsRefused}
       - {eval_time: 110m, alertname: OutboxChannelPausedForLong}
+      - {eval_time: 110m, alertname: OutboxConsumerPausedForLong}
       - {eval_time: 110m, alertname: OutboxLogIsKept}
       - {eval_time: 110m, alertname: OutboxConsumerFails}
       - {eval_time: 110m, alertname: OutboxConsumerMissesEvents}
@@ -55,6 +57,7 @@ tests:
       - {series: 'outbox_publish_failures_total{channel="orders", kind="TimeoutException"}', values: '0+120x120'}
       - {series: 'outbox_events_rejected_total{reason="payload"}', values: '0+1x120'}
       - {series: 'outbox_channel_paused{channel="orders", instance="a"}', values: '1x120'}
+      - {series: 'outbox_consumer_paused{channel="orders", consumer="billing"}', values: '1x120'}
       - {series: 'outbox_events_captured_total{channel="payments", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_log_retained_bytes{instance="a"}', values: '0+1000000000x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '1x120'}
@@ -79,6 +82,7 @@ tests:
           - {labels: '{alertname="OutboxPublishFailures"}', value: 1}
           - {labels: '{alertname="OutboxEventsRefused"}', value: 1}
           - {labels: '{alertname="OutboxChannelPausedForLong"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerPausedForLong"}', value: 1}
           - {labels: '{alertname="OutboxLogIsKept"}', value: 1}
           - {labels: '{alertname="OutboxConsumerFails"}', value: 1}
           - {labels: '{alertname="OutboxConsumerMissesEvents"}', value: 1}

@@ -73,6 +73,13 @@ groups:
         annotations:
           summary: "An operator has paused {{ $labels.channel }} for more than an hour."
           runbook_url: "docs/operations/runbook.md#backlog"
+      - alert: OutboxConsumerPausedForLong
+        expr: max by (channel, consumer) (outbox_consumer_paused) > 0
+        for: 1h
+        labels: {severity: info}
+        annotations:
+          summary: "An operator has paused {{ $labels.consumer }} on {{ $labels.channel }} for more than an hour."
+          runbook_url: "docs/operations/runbook.md#backlog"
       - alert: OutboxLogIsKept
         expr: max(outbox_log_retained_bytes) > 5e9
         for: 10m

@@ -115,6 +115,15 @@ public interface OutboxInspection {
     List<ConsumerInfo> consumers();
 
     /**
+     * Lists the consumers that are {@linkplain OutboxOperations#pauseConsumer paused}.
+     *
+     * @return by channel and name; none before schema version 7, and in a store other than the default one
+     */
+    default List<ConsumerPause> pausedConsumers() {
+        return List.of();
+    }
+
+    /**
      * Lists the audit log, newest first.
      *
      * @param event restricts the list to one event and its parked copies; empty for all entries

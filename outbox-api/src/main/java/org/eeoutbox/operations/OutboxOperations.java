@@ -310,6 +310,38 @@ public interface OutboxOperations {
     Outcome resume(String channel, Intent intent);
 
     /**
+     * Stops the calls of one consumer, on all nodes and for all tenants, until {@link #resumeConsumer}. Each node notices
+     * that at its next heartbeat, and running calls finish. The pause lasts over restarts, and uses no attempts. Nodes
+     * of release 5 and earlier ignore it.
+     *
+     * <p>With {@code on-failure=park}, the consumer's events are parked in order, and the channel's other consumers go on.
+     * Otherwise they all wait, and the events stay in the outbox or in the broker.
+     *
+     * @param channel as the consumer's {@code @Incoming} names it
+     * @param consumer the value of its {@code @Idempotent}, or else the simple name of its class
+     * @param intent the reason, and whether this is a dry run
+     * @return done, with an explanation of who else waits; not done if it is paused already, if no node has reported
+     *     the consumer to this store, which must be the default one, or if the schema is older than version 7
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default Outcome pauseConsumer(String channel, String consumer, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot pause consumers.");
+    }
+
+    /**
+     * Ends a consumer's {@linkplain #pauseConsumer pause}. It then gets the events that it has missed, in order.
+     *
+     * @param channel as the consumer's {@code @Incoming} names it
+     * @param consumer its name
+     * @param intent the reason, and whether this is a dry run
+     * @return not done if it is not paused, or unknown
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default Outcome resumeConsumer(String channel, String consumer, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot resume consumers.");
+    }
+
+    /**
      * Makes every aggregate continue above all sequences issued so far, including those lost in a restore or an
      * asynchronous failover. Call it before the application writes again: stored events keep their sequences.
      *

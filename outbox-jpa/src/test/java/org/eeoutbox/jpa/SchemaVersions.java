@@ -42,6 +42,7 @@ public final class SchemaVersions {
             }
             sql.execute("ALTER TABLE outbox_waiting DROP COLUMN failed_consumer");
             sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN failed_consumer");
+            sql.execute("DROP TABLE outbox_subscription");
             sql.execute("DELETE FROM outbox_schema WHERE version = 7");
         }
     }

@@ -92,6 +92,12 @@ final class KafkaReceiver implements Receiver<ReceivedRecord> {
         return queue.poll();
     }
 
+    /** A group without members would also lose its offsets after a week. */
+    @Override
+    public boolean canHoldMessages() {
+        return true;
+    }
+
     @Override
     public boolean deliversOnRequest() {
         return true;

@@ -61,6 +61,7 @@ public final class IncomingChannels {
     private final LongSupplier nanoClock;
     private final Map<String, List<StatusReporter>> reporters = new ConcurrentHashMap<>();
     private final Map<String, Long> lost = new ConcurrentHashMap<>();
+    private volatile Set<String> paused = Set.of();
     private final Set<Assigned> assigned = new HashSet<>();
     private Listener listener = Listener.NONE;
 
@@ -139,6 +140,20 @@ public final class IncomingChannels {
         reporters.keySet().forEach(next::channel);
         assigned.forEach(this::announce);
         lost.forEach(next::lost);
+    }
+
+    /**
+     * Replaces the channels whose consumers all wait for an operator. Their loops {@linkplain Receiver#canHoldMessages may
+     * disconnect} meanwhile.
+     *
+     * @param channels also those of other connectors, and those that are not registered yet
+     */
+    public void pause(Set<String> channels) {
+        paused = channels;
+    }
+
+    boolean isPaused(String channel) {
+        return paused.contains(channel);
     }
 
     synchronized void found(String channel, Partition partition) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param since when the state began; empty if it is disabled or unknown
  * @param detail for a person: the cause if it does not receive, and otherwise what it receives from; may be empty
  * @param needsRestart whether it has stopped, and a restart of the application would help
- * @param awaitsTopic whether its only problem is a topic that does not exist, which is the same on every node
+ * @param awaitsTopic whether its only problem is a missing topic or a paused consumer, which is the same on every node
  * @param lags by this node's partitions, the offsets from the first unfinished record to the end; NaN if unknown
  * @param lost how many offsets the broker has deleted before they were read, since the application's start
  */

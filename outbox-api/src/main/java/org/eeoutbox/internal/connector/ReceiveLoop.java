@@ -140,12 +140,19 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         return stopping.getCount() > 0;
     }
 
+    private boolean mustDisconnect() {
+        return status.isPaused() && !receiver.canHoldMessages();
+    }
+
     private void run(ExecutorService executor) {
         try {
             Duration backoff = FIRST_DELAY;
             while (isRunning()) {
                 long openedAt = System.nanoTime();
-                boolean failed = !receive();
+                if (mustDisconnect()) {
+                    status.disconnectedForPause();
+                }
+                boolean failed = !mustDisconnect() && !receive();
                 boolean lasted = System.nanoTime() - openedAt > MAX_DELAY.toNanos();
                 Duration delay = failed && !lasted ? backoff : FIRST_DELAY;
                 backoff = failed ? doubled(delay) : FIRST_DELAY;
@@ -170,7 +177,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         status.callBegins();
         try (Receiver.Client client = receiver.open(this)) {
             boolean usable = true;
-            while (usable && isRunning()) {
+            while (usable && isRunning() && !mustDisconnect()) {
                 status.callBegins();
                 client.fetch();
                 usable = client.settle();

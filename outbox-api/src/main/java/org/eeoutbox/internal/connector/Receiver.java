@@ -103,6 +103,16 @@ public interface Receiver<M> {
         return false;
     }
 
+    /**
+     * Tells whether messages may stay unacked for any time. Otherwise the loop disconnects while an operator has paused the
+     * channel's consumers, since a broker counts each timeout as a delivery, and drops a message after too many.
+     *
+     * @return false by default
+     */
+    default boolean canHoldMessages() {
+        return false;
+    }
+
     /** Releases what outlives a client. Called once, on the loop's thread, after the last client has been closed. */
     default void close() {}
 }

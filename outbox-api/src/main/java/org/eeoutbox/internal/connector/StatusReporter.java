@@ -132,6 +132,18 @@ public final class StatusReporter {
         return Optional.ofNullable(lags.get(partition));
     }
 
+    boolean isPaused() {
+        return channels.isPaused(channel);
+    }
+
+    /** As with a missing topic, the node is not at fault and stays ready. */
+    synchronized void disconnectedForPause() {
+        waiting = false;
+        awaitsTopic(
+                "An operator has paused a consumer. The messages stay in the broker until it is resumed.",
+                Duration.ZERO);
+    }
+
     synchronized void started() {
         waiting = true;
         waitingSince = nanoClock.getAsLong();

@@ -117,4 +117,18 @@ public interface Parking {
      * @return the copy's shard; empty if nothing was parked because the original is not {@linkplain #isUnchanged unchanged}
      */
     Optional<ShardId> park(UUID id, OutboxMessage message, boolean sorted, @Nullable OutboxEvent original);
+
+    /**
+     * Finds the consumers that operators have paused.
+     *
+     * @return their {@linkplain Subscription#ownChannel own channels}; empty if the tables are too old for pauses
+     */
+    Optional<Set<String>> paused();
+
+    /**
+     * Records that a node has these consumers, and obeys their pauses. The tables must be new enough.
+     *
+     * @param consumers all of the node's
+     */
+    void report(List<Subscription> consumers);
 }

@@ -85,6 +85,8 @@ public enum ConsumerLog implements LogMessage {
             Level.WARNING,
             "A batch of channel '%s' will be rolled back because a call does not return, and the channel delivers singly for a minute. The call may be waiting for its own batch, through a singleton EJB, a Java lock or a REQUIRES_NEW method. If this recurs, set '%s' to 1."),
     NO_TENANT(350, Level.WARNING, "The consumer '%s' cannot process event %s of channel '%s', which is kept. %s"),
+    PAUSED(370, Level.INFO, "The consumer '%s' of channel '%s' is paused on this node. %s until it is resumed."),
+    RESUMED(371, Level.INFO, "The consumer '%s' of channel '%s' is resumed on this node."),
     STORE_HELD(
             351,
             Level.WARNING,

@@ -86,6 +86,7 @@ public final class DeliveryEngine {
     private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
     private final List<ServedConsumer> served = new ArrayList<>();
+    private final Pauses pauses;
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
@@ -98,6 +99,7 @@ public final class DeliveryEngine {
         for (ConsumerChannel channel : registry.channels()) {
             add(new ChannelDeliveries(channel, routes, judge, observers, this::parked), defaults);
         }
+        pauses = new Pauses(List.copyOf(deliveries.values()), parking);
     }
 
     private void add(ChannelDeliveries events, Defaults defaults) {
@@ -116,7 +118,10 @@ public final class DeliveryEngine {
         deliveries.put(channel, events);
         if (local) {
             var consumers = new LocalDestination.Consumers(
-                    row -> events.local(row, defaults.source()), events.channel()::whyUnknown, /* batches= */ true);
+                    row -> events.local(row, defaults.source()),
+                    events.channel()::whyUnknown,
+                    events::isPaused,
+                    /* batches= */ true);
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }
         for (Recipient consumer : events.recipients()) {
@@ -129,12 +134,17 @@ public final class DeliveryEngine {
                 var consumers = new LocalDestination.Consumers(
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
                         copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
+                        consumer::isPaused,
                         /* batches= */ false);
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
                 served.add(new ServedConsumer(
                         channel, consumer.name(), consumer.consumer().isIdempotent()));
             }
         }
+    }
+
+    public Pauses pauses() {
+        return pauses;
     }
 
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */

@@ -78,6 +78,11 @@ final class ClaimCycle {
 
     private void claimAndSend(Shard shard, ClaimTransaction transaction) {
         Batch batch = ledger.open(shard);
+        if (channel.destination().isPaused()) {
+            channel.endTurn();
+            ledger.close(batch);
+            return;
+        }
         // Also if the claim fails: a shard that fails again and again must not take the others with it each time.
         shard.refusals++;
         Set<Chain> busy = ledger.busyChains(shard);

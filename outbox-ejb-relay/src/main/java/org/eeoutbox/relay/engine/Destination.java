@@ -55,6 +55,11 @@ public interface Destination {
     /** Lets it inspect its clients. Called with each of the default store's {@link Relay#heartbeat}s. */
     default void heartbeat() {}
 
+    /** Whether an operator has paused its consumer, so that its channel is neither polled nor claimed. Must not block. */
+    default boolean isPaused() {
+        return false;
+    }
+
     /** How many more events it can start now; 0 or less if none. Must not block. */
     default int capacity() {
         return UNLIMITED;

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -267,7 +268,9 @@ public final class Relay {
         if (!open) {
             open();
         }
-        Set<ShardId> pending = store.pending(Set.copyOf(channels.keySet()));
+        Set<String> active = new HashSet<>(channels.keySet());
+        active.removeIf(name -> channels.get(name).destination().isPaused());
+        Set<ShardId> pending = store.pending(active);
         health.looked(!pending.isEmpty());
         listeners.looked(pending);
         wake(pending);

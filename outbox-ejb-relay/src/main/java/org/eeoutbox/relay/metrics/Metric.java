@@ -107,6 +107,9 @@ public enum Metric {
             "outbox.consumer.retired",
             "Events and parked copies that this node has dropped because their tenant is retired",
             "channel"),
+    /** As this node has last read it. */
+    CONSUMER_PAUSED(
+            Kind.GAUGE, "outbox.consumer.paused", "1 while an operator has paused the consumer", "channel", "consumer"),
     /** Calls that are still running. */
     SLOW_CALLS(
             Kind.GAUGE,

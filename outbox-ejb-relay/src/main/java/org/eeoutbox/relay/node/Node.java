@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.log.LogLimiter;
@@ -49,6 +50,7 @@ public final class Node {
     private final Optional<NodeMetrics> metrics;
     private final ReentrantLock cleaning = new ReentrantLock();
     private final ReentrantLock reading = new ReentrantLock();
+    private final ReentrantLock readingPauses = new ReentrantLock();
     private final LogLimiter failures = new LogLimiter(System::nanoTime);
     private volatile Optional<String> walState = Optional.empty();
 
@@ -87,6 +89,7 @@ public final class Node {
     public static Node start(ChannelExtension plan, Instance<Object> beans, Host host) {
         Node node = new Node(plan, beans, host);
         try {
+            node.refreshPauses();
             if (host.hasIncomingConnectors()) {
                 node.delivery.ifPresent(engine -> plan.consumers().subscribe(engine, beans));
             }
@@ -114,16 +117,39 @@ public final class Node {
         if (publishing.isPresent()) {
             return Optional.of(runtime.heartbeat());
         }
-        return hasExternalReader() ? Optional.of(DEFAULT_TICK) : Optional.empty();
+        return hasExternalReader() || delivery.isPresent() ? Optional.of(DEFAULT_TICK) : Optional.empty();
     }
 
-    /** Polls the default store, or follows the external reader. Blocks while the database does. */
+    /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
     public void tick() {
         if (publishing.isPresent()) {
-            publishing.get().tick();
-        } else if (hasExternalReader()) {
+            publishing.get().tick(this::followPauses);
+            return;
+        }
+        followPauses();
+        if (hasExternalReader()) {
             unlessRunning(reading, () -> defaultBeans(ExternalReader.class).forEach(ExternalReader::follow));
         }
+    }
+
+    /** After a change every store is polled, since an idle one would not notice that its events can go on. */
+    private void followPauses() {
+        unlessRunning(readingPauses, () -> {
+            if (refreshPauses()) {
+                publishing.ifPresent(each -> each.pace().committed());
+                stores.statuses().forEach(store -> stores.poll(store.name()));
+            }
+        });
+    }
+
+    private boolean refreshPauses() {
+        boolean changed = delivery.isPresent()
+                && delivery.get().pauses().refresh(runtime.nanoClock().getAsLong());
+        if (changed) {
+            Set<String> waiting = delivery.get().pauses().waitingChannels();
+            receivers.connectors().forEach(each -> each.pause(waiting));
+        }
+        return changed;
     }
 
     /** Runs the default store's retention. To be called about once a minute. */

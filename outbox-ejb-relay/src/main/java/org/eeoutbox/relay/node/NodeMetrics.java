@@ -2,6 +2,7 @@ package org.eeoutbox.relay.node;
 
 import jakarta.enterprise.inject.Instance;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +108,10 @@ final class NodeMetrics {
         calls.ifPresent(delivery::observe);
         for (String channel : delivery.consumers().keySet()) {
             meter.gauge(Metric.RETRY_AGE, () -> delivery.retryAge(channel).toMillis() / 1e3, channel);
+            for (String name : delivery.consumers().getOrDefault(channel, List.of())) {
+                meter.gauge(
+                        Metric.CONSUMER_PAUSED, () -> delivery.pauses().isPaused(channel, name) ? 1 : 0, channel, name);
+            }
         }
         Set<String> withoutInbox = new TreeSet<>();
         delivery.consumers().values().forEach(withoutInbox::addAll);

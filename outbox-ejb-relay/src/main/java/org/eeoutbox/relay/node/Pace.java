@@ -65,6 +65,10 @@ final class Pace implements RelayListener {
         return true;
     }
 
+    boolean isFailing() {
+        return failing;
+    }
+
     /** The WAL has reported a commit. */
     void committed() {
         alwaysPollFor(MARGIN_NANOS);

@@ -65,7 +65,7 @@ final class Publishing {
         this.delivery = delivery;
         settings = plan.settings().orElseThrow();
         Instance<Backlog> backlog = beans.select(Backlog.class);
-        figures = Figures.of(backlog.isResolvable() ? backlog.get() : any -> Map.of(), plan.channels(), host::nanoTime);
+        figures = figuresOf(backlog.isResolvable() ? backlog.get() : any -> Map.of());
         figures.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         var surroundings = new Vitals.Surroundings(
                 host::nanoTime,
@@ -76,6 +76,13 @@ final class Publishing {
         vitals.include(stores::trouble);
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
         pace = new Pace(host::nanoTime);
+    }
+
+    private Figures figuresOf(Backlog tables) {
+        Backlog backlog = delivery.isEmpty()
+                ? tables
+                : new PausedBacklog(tables, delivery.get().pauses());
+        return Figures.of(backlog, plan.channels(), host::nanoTime);
     }
 
     /** The channels of the consumers that do not park. They may still have the copies from a time when they did. */
@@ -123,7 +130,7 @@ final class Publishing {
     private Endpoints listedStore(Store store, Destinations brokers) {
         Destinations all =
                 delivery.map(engine -> engine.destinations(brokers, store)).orElse(brokers);
-        Figures own = Figures.of(store.backlog(), plan.channels(), host::nanoTime);
+        Figures own = figuresOf(store.backlog());
         own.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         return new Endpoints(
                 store.outbox(),
@@ -156,8 +163,13 @@ final class Publishing {
     }
 
     /** A heartbeat that need not poll still shows that the timer works. */
-    void tick() {
-        vitals.beat(() -> stores.tick(pace.isDue()));
+    void tick(Runnable beforePoll) {
+        vitals.beat(() -> {
+            if (!pace.isFailing()) {
+                beforePoll.run();
+            }
+            stores.tick(pace.isDue());
+        });
     }
 
     Set<String> channels() {

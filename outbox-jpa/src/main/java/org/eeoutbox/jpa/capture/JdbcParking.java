@@ -18,6 +18,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -25,11 +26,13 @@ import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.provider.TransactionSql;
+import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -46,6 +49,7 @@ public final class JdbcParking implements Parking {
     private final SqlRunner runner;
     private final Schema schema;
     private final int shards;
+    private volatile boolean hasPauses;
 
     /** The data source is the relay's. */
     public JdbcParking(DataSource dataSource, Schema schema, int shards) {
@@ -109,6 +113,26 @@ public final class JdbcParking implements Parking {
     @Override
     public boolean followsSkip(OutboxEvent copy, String consumer) {
         return read(sql -> new SkippedCopies(sql, copy).excusePredecessor(consumer));
+    }
+
+    @Override
+    public void report(List<Subscription> consumers) {
+        try {
+            runner.commit(sql -> {
+                new SubscriptionTable(sql).report(consumers);
+                return true;
+            });
+        } catch (SQLException e) {
+            throw new OutboxStoreException("Cannot record this node's consumers" + SqlErrors.describe(e), e);
+        }
+    }
+
+    @Override
+    public Optional<Set<String>> paused() {
+        return read(sql -> {
+            hasPauses = hasPauses || Migrations.has(sql, SubscriptionTable.SCHEMA_VERSION);
+            return hasPauses ? Optional.of(new SubscriptionTable(sql).paused()) : Optional.empty();
+        });
     }
 
     /** A listed store's tables may not fit while the application runs. That is no fault of an event. */

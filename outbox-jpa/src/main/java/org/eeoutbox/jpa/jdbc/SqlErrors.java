@@ -35,4 +35,10 @@ public final class SqlErrors {
                 .map(SQLException.class::cast)
                 .findFirst();
     }
+
+    /** Whether the user may not read a table, or cannot see it. H2 has a state of its own for that. */
+    public static boolean isDenied(SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
+        return state.startsWith("42") || state.equals("90096");
+    }
 }

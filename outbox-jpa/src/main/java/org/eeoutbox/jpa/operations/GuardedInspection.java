@@ -16,6 +16,7 @@ import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventRow;
 import org.eeoutbox.jpa.operations.tables.Paging;
+import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.TenantRows;
 import org.eeoutbox.jpa.operations.view.AggregateQuery;
 import org.eeoutbox.jpa.operations.view.EventSearch;
@@ -29,6 +30,7 @@ import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerInfo;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxInspection;
@@ -83,8 +85,16 @@ public class GuardedInspection implements OutboxInspection {
         return access().read(
                         VIEWER,
                         "read the overview",
-                        session ->
-                                new OverviewQuery(session.sql(), session.sql().now()).read());
+                        session -> new OverviewQuery(
+                                        session.sql(), session.sql().now(), session.stoppedChannels())
+                                .read());
+    }
+
+    @Override
+    public List<ConsumerPause> pausedConsumers() {
+        return access().read(VIEWER, "list the paused consumers", Session::subscriptions).stream()
+                .flatMap(row -> row.pause().stream())
+                .toList();
     }
 
     @Override

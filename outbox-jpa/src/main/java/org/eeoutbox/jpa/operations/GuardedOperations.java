@@ -16,6 +16,7 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.change.AggregateActions;
 import org.eeoutbox.jpa.operations.change.Bulk;
+import org.eeoutbox.jpa.operations.change.ConsumerActions;
 import org.eeoutbox.jpa.operations.change.EventActions;
 import org.eeoutbox.jpa.operations.change.Replay;
 import org.eeoutbox.jpa.operations.change.Reprocess;
@@ -215,6 +216,20 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public Outcome resume(String channel, Intent intent) {
         return access().change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, false, intent));
+    }
+
+    @Override
+    public Outcome pauseConsumer(String channel, String consumer, Intent intent) {
+        return access().change(
+                        Subject.NONE,
+                        operator -> new ConsumerActions(channel, consumer, intent).setPaused(operator, true));
+    }
+
+    @Override
+    public Outcome resumeConsumer(String channel, String consumer, Intent intent) {
+        return access().change(
+                        Subject.NONE,
+                        operator -> new ConsumerActions(channel, consumer, intent).setPaused(operator, false));
     }
 
     @Override

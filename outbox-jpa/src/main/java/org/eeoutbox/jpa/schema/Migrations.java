@@ -37,7 +37,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             List.of(),
             List.of(),
             List.of(),
-            // outbox_consumer is not looked for: MySQL hides it from a user whose roles have not been renewed.
+            // Later tables are not looked for: MySQL hides them from a user whose roles have not been renewed.
             List.of(),
             List.of());
 

@@ -1,6 +1,19 @@
 -- EE Outbox, H2 2.2 and later, schema version 7. Only adds to version 6, so running nodes keep working.
 -- Run it once after v6.sql, as the owner of the schema. A statement ends with a semicolon at the end of a line.
 
+-- The consumers that can be paused, when a node last reported each, and who has paused it.
+CREATE TABLE outbox_subscription (
+  channel      varchar(100) NOT NULL,
+  consumer     varchar(255) NOT NULL,
+  is_local     boolean NOT NULL,
+  parks        boolean NOT NULL,
+  seen_at      timestamp with time zone NOT NULL,
+  paused_since timestamp with time zone,
+  paused_by    varchar(255),
+  pause_reason character large object,
+  CONSTRAINT outbox_subscription_pk PRIMARY KEY (channel, consumer)
+);
+
 -- Whether an operation was carried out or rejected, and the type and sequence of an event that was discarded.
 -- They are null in the rows of earlier releases, which have these facts only as sentences in the detail.
 ALTER TABLE outbox_audit ADD (done boolean, event_type varchar(255), event_sequence bigint);

@@ -77,4 +77,13 @@ EXECUTE next_grant;
 SET @next_grant = IF(@has_consumers, 'GRANT SELECT ON outbox_consumer TO outbox_operator', 'DO 0');
 PREPARE next_grant FROM @next_grant;
 EXECUTE next_grant;
+
+-- For pausing a consumer, from schema version 7.
+SET @has_subscriptions = (SELECT COUNT(*) FROM outbox_schema WHERE version = 7);
+SET @next_grant = IF(@has_subscriptions, 'GRANT SELECT, INSERT, UPDATE ON outbox_subscription TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_subscriptions, 'GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
 DEALLOCATE PREPARE next_grant;

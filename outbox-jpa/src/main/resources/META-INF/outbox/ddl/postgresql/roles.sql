@@ -68,6 +68,14 @@ DO $$ BEGIN
   END IF;
 END $$;
 
+-- For pausing a consumer.
+DO $$ BEGIN
+  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 7) THEN
+    GRANT SELECT, INSERT, UPDATE ON outbox_subscription TO outbox_relay;
+    GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator;
+  END IF;
+END $$;
+
 -- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
 -- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
 -- outboxctl doctor checks each GRANT that begins a line, so these are not indented.

@@ -51,6 +51,7 @@ class RolesTest {
             "aggregate",
             "search",
             "consumers",
+            "pausedConsumers",
             "audit");
 
     private static final Map<Class<?>, Object> ARGUMENTS = Map.ofEntries(

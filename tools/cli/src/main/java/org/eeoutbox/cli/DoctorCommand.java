@@ -52,7 +52,11 @@ final class DoctorCommand extends BaseCommand {
         DataSource source = database.dataSource(environment(), false);
         Map<String, List<Finding>> results;
         try (Connection connection = source.getConnection()) {
-            results = new Doctor(connection, names).examine(roles, age, () -> StatusCommand.overview(source, names));
+            results = new Doctor(connection, names)
+                    .examine(
+                            roles,
+                            age,
+                            () -> StatusCommand.inspection(source, names).overview());
         }
         boolean healthy = results.values().stream()
                 .flatMap(List::stream)

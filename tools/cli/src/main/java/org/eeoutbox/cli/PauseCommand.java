@@ -8,12 +8,17 @@ import picocli.CommandLine.Command;
 /** Stops a channel. */
 @Command(
         name = "pause",
-        description = "Stop publishing a channel. New events are still stored.",
+        description = "Stop publishing a channel, or stop calling one consumer. New events are still stored.",
         usageHelpAutoWidth = true)
 final class PauseCommand extends ChannelCommand {
 
     @Override
     Outcome decide(OutboxOperations operations, String channel, Intent intent) {
         return operations.pause(channel, intent);
+    }
+
+    @Override
+    Outcome decide(OutboxOperations operations, String channel, String consumer, Intent intent) {
+        return operations.pauseConsumer(channel, consumer, intent);
     }
 }

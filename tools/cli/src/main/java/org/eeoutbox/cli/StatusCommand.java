@@ -4,6 +4,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +13,9 @@ import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Overview;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -28,15 +31,22 @@ final class StatusCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        Overview overview = overview(database.dataSource(environment(), false), checkedNames());
+        OutboxInspection inspection = inspection(database.dataSource(environment(), false), checkedNames());
+        Overview overview = inspection.overview();
+        List<ConsumerPause> pauses = inspection.pausedConsumers();
         if (isJson()) {
             JsonArrayBuilder channels = Json.createArrayBuilder();
             overview.channels().forEach(channel -> channels.add(json(channel)));
+            JsonArrayBuilder paused = Json.createArrayBuilder();
+            pauses.forEach(pause -> paused.add(json(pause)));
             out().println(Json.createObjectBuilder()
                     .add("at", overview.at().toString())
                     .add("channels", channels)
+                    .add("pausedConsumers", paused)
                     .build());
-        } else if (overview.channels().isEmpty()) {
+            return 0;
+        }
+        if (overview.channels().isEmpty()) {
             out().println("No channels: no relay has started on these tables.");
         } else {
             List<List<String>> rows = new ArrayList<>();
@@ -45,13 +55,17 @@ final class StatusCommand extends BaseCommand {
             overview.channels().forEach(channel -> rows.add(row(channel)));
             new TableReport(out()).table(rows);
         }
+        pauses.forEach(pause -> out().println(Texts.cell(describe(pause), Integer.MAX_VALUE)));
         return 0;
     }
 
-    static Overview overview(DataSource source, TableNames names) {
-        return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names))
-                .inspectAs("outboxctl")
-                .overview();
+    private static String describe(ConsumerPause pause) {
+        return "The consumer '" + pause.consumer() + "' of the channel '" + pause.channel() + "' was paused at "
+                + pause.since().truncatedTo(ChronoUnit.SECONDS) + " by " + pause.actor() + ": " + pause.reason();
+    }
+
+    static OutboxInspection inspection(DataSource source, TableNames names) {
+        return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names)).inspectAs("outboxctl");
     }
 
     private static List<String> row(ChannelStatus channel) {
@@ -83,6 +97,15 @@ final class StatusCommand extends BaseCommand {
                         channel.oldest()
                                 .<JsonValue>map(event -> JsonReport.event(event).build())
                                 .orElse(JsonValue.NULL));
+    }
+
+    private static JsonObjectBuilder json(ConsumerPause pause) {
+        return Json.createObjectBuilder()
+                .add("channel", pause.channel())
+                .add("consumer", pause.consumer())
+                .add("since", pause.since().toString())
+                .add("actor", pause.actor())
+                .add("reason", pause.reason());
     }
 
     private static JsonObjectBuilder json(Count count) {

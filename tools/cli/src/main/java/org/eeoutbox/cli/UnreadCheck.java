@@ -75,7 +75,9 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                 problem,
                                 parked.orElse(
                                         "Configure the channel on a node that runs the relay, and list it in outbox.channels.")));
-            case PAUSED -> Optional.of(Finding.warning(problem, "Once the cause is gone, run 'outboxctl resume'."));
+            case PAUSED ->
+                Optional.of(Finding.warning(
+                        problem, "Once the cause is gone, run 'outboxctl resume', with --consumer for a consumer."));
             case LAGGING ->
                 Optional.of(
                         Finding.warning(

@@ -332,6 +332,30 @@ class OutboxctlIT {
         assertThat(ctl("pause", "nonsense", "--reason", "why").out).contains("Known channels: [orders]");
     }
 
+    @Test
+    void aConsumerIsPausedWhileItsChannelIsStillPublished() throws SQLException {
+        execute("INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at)"
+                + " VALUES ('orders', 'billing', FALSE, FALSE, now()), ('orders', 'shipping', FALSE, FALSE, now())");
+
+        assertThat(ctl("pause", "orders", "--consumer", "billing", "--reason", "tax service", "--as", "bob").out)
+                .contains("these consumers wait too: shipping.", "Nodes of release 5 and earlier ignore the pause.");
+        assertThat(query("SELECT consumer FROM outbox_subscription WHERE paused_since IS NOT NULL"))
+                .containsExactly("billing");
+        assertThat(query("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
+                .isEmpty();
+        assertThat(ctl("status").out)
+                .containsPattern(
+                        "The consumer 'billing' of the channel 'orders' was paused at .* by bob.*: tax service");
+        assertThat(ctl("status", "--json").out)
+                .contains("\"pausedConsumers\":[{\"channel\":\"orders\",\"consumer\":\"billing\"");
+
+        assertThat(ctl("resume", "orders", "--consumer", "billing", "--reason", "back").exitCode)
+                .isZero();
+        assertThat(ctl("resume", "orders", "--consumer", "billing", "--reason", "back").exitCode)
+                .isEqualTo(1);
+        assertThat(ctl("status").out).doesNotContain("paused");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

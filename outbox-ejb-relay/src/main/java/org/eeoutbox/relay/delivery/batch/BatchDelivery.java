@@ -108,6 +108,9 @@ public final class BatchDelivery implements Batcher {
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (Recipient consumer : consumers) {
+            if (consumer.isPaused() || channel.isPaused()) {
+                continue;
+            }
             ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);
             lanes.forEach(lane -> add(lane, consumer, batch, queues));
             if (batch.size() > 0 && !batch.run(current)) {

@@ -95,6 +95,18 @@ public final class ChannelDeliveries {
         return recipients;
     }
 
+    /** Whether all consumers wait for a paused one, whose events cannot be parked. */
+    public boolean isPaused() {
+        if (onFailure != OnFailure.PARK) {
+            for (Recipient each : recipients) {
+                if (each.isPaused()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** New entries for some of its consumers. */
     List<Entry> entries(List<Recipient> consumers, Source source, @Nullable LocalRow row) {
         List<Entry> entries = new ArrayList<>(consumers.size());

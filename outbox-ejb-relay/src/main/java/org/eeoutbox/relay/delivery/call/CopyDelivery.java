@@ -116,7 +116,7 @@ public final class CopyDelivery extends Delivery {
     protected boolean giveTurns(Watch watch) {
         Entry entry = entries().get(0);
         try {
-            if (!copy.isUnchanged()) {
+            if (consumer.isPaused() || !copy.isUnchanged()) {
                 return false;
             }
             Action action = recorded.isPresent() ? entry.after(recorded.get()) : deliver(entry, watch);

@@ -50,6 +50,11 @@ final class EventDelivery extends Delivery {
 
     @Override
     protected boolean giveTurns(Watch watch) {
+        if (channel.isPaused()) {
+            // A message waits in memory. A row is released, and is not claimed again until the pause ends.
+            whole().after(Verdict.NotCalled.PAUSED);
+            return row() == null;
+        }
         boolean storeWasUnknown = store() == null;
         Route route;
         try {
@@ -99,7 +104,7 @@ final class EventDelivery extends Delivery {
             }
             Action action = consumer.call(entry, route, Optional.empty(), watch);
             return hold != null && action.is(Action.Type.PARK)
-                    ? parkFailed(consumer, hold, entry, route, action.failure().orElseThrow())
+                    ? park(consumer, hold, entry, route, action.failure().orElse(null))
                     : action;
         } catch (RuntimeException e) {
             return consumer.afterOwnFailure(entry, e);
@@ -116,7 +121,8 @@ final class EventDelivery extends Delivery {
             Supplier<OutboxMessage> copy = () -> channel.copy(consumer, route.event(), queue.aggregate());
             Verdict verdict = hold.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
-                Action action = entry.after(verdict);
+                boolean stuck = verdict == Verdict.NotCalled.QUEUE_DRAINS && consumer.isPaused();
+                Action action = entry.after(stuck ? Verdict.NotCalled.PAUSED : verdict);
                 return action.is(Action.Type.PARK)
                         ? afterParking(entry, hold.park(queue.store(), copy.get(), original()))
                         : action;
@@ -125,7 +131,8 @@ final class EventDelivery extends Delivery {
         return null;
     }
 
-    private Action parkFailed(Recipient consumer, Hold hold, Entry entry, Route route, Failure failure) {
+    /** Starts a queue, after a failure or else because the consumer is paused. */
+    private Action park(Recipient consumer, Hold hold, Entry entry, Route route, @Nullable Failure failure) {
         LocalRow row = row();
         if (row != null) {
             row.queues().forget(hold, route.home());
@@ -134,14 +141,17 @@ final class EventDelivery extends Delivery {
         try {
             OutboxMessage copy =
                     channel.copy(consumer, route.event(), route.home().aggregate());
-            id = hold.parkFailed(route, RecordedFailure.addTo(copy, failure), original());
+            id = hold.parkFailed(route, failure == null ? copy : RecordedFailure.addTo(copy, failure), original());
         } catch (OutboxMessageException unstorable) {
+            if (failure == null) {
+                return entry.withoutParking(Verdict.NotCalled.PAUSED);
+            }
             // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
             return failure.kind() == Verdict.Kind.WAIT
                     ? entry.withoutParking(failure)
                     : consumer.afterOwnFailure(entry, unstorable);
         }
-        if (id.isPresent()) {
+        if (id.isPresent() && failure != null) {
             consumer.logParked(route.event());
         }
         return afterParking(entry, id);

@@ -35,6 +35,7 @@ public final class Recipient {
     private final Judge judge;
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
+    private volatile boolean paused;
 
     /** The observers are a live list, and what they throw is dropped. */
     Recipient(
@@ -56,6 +57,15 @@ public final class Recipient {
 
     public String name() {
         return consumer.name();
+    }
+
+    public boolean isPaused() {
+        return paused;
+    }
+
+    /** No call begins while an operator has paused it. */
+    public void setPaused(boolean paused) {
+        this.paused = paused;
     }
 
     /** Null unless its failed events are parked. */
@@ -90,6 +100,9 @@ public final class Recipient {
             }
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             return judge.afterCall(consumer, failedBeforeCall(route.event(), e), route);
+        }
+        if (paused && !selection.calls().isEmpty()) {
+            return Verdict.NotCalled.PAUSED;
         }
         Failure first = null;
         for (Call call : selection.calls()) {

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,11 +37,13 @@ public final class LocalDestination implements Destination {
      * The consumers of the channel's rows.
      *
      * @param whyUnknown tells why a row has to stay for another deployment
+     * @param paused whether they wait for an operator
      * @param batches whether its rows may form batches, which parked copies do not
      */
     public record Consumers(
             Function<LocalRow, Delivery> delivery,
             Function<OutboxEvent, Optional<String>> whyUnknown,
+            BooleanSupplier paused,
             boolean batches) {}
 
     /** What the destinations of one channel in all stores have in common. */
@@ -100,6 +103,11 @@ public final class LocalDestination implements Destination {
             sends.remove(id, job);
             result.accept(outcome);
         });
+    }
+
+    @Override
+    public boolean isPaused() {
+        return shared.consumers().paused().getAsBoolean();
     }
 
     @Override

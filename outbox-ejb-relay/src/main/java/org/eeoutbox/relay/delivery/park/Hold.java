@@ -162,7 +162,7 @@ public final class Hold {
                         .isPresent();
     }
 
-    /** Like {@link #park}, after a failure, which the inbox may not have seen. */
+    /** Like {@link #park}, after a failure or during a pause, so for an event that the inbox may not have seen. */
     public Optional<UUID> parkFailed(Route route, OutboxMessage copy, @Nullable OutboxEvent row) {
         Optional.of(new EventOrder(copy.headers()))
                 .filter(this::isOrderedByInbox)

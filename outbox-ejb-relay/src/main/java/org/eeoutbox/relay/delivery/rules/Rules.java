@@ -117,6 +117,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                             ? postpone(FIRST_HOLD.multipliedBy(1L << tally.holds()), tally)
                             : plain(PARK, tally);
                 case QUEUE_IS_BLOCKED -> plain(PARK, tally);
+                case PAUSED -> parks() ? plain(PARK, tally) : postpone(Duration.ofSeconds(1), tally);
                 case STILL_IN_BATCH -> postpone(Duration.ofSeconds(1), tally);
                 case STORE_FOUND -> postpone(Duration.ZERO, tally);
             };

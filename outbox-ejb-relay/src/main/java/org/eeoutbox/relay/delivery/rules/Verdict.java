@@ -20,6 +20,8 @@ public sealed interface Verdict {
         QUEUE_DRAINS,
         /** The aggregate has parked events that will not be delivered soon. */
         QUEUE_IS_BLOCKED,
+        /** An operator has paused the consumer, or one that it has to wait for. */
+        PAUSED,
         /** The event's call from an aborted batch has not returned yet. */
         STILL_IN_BATCH,
         /** The store of the event's tenant has only now become known, and the scheduler may be holding its events back. */

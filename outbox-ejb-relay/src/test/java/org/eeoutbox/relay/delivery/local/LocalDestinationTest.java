@@ -78,7 +78,7 @@ class LocalDestinationTest {
                 "orders",
                 scheduler,
                 new StoreGate(settings, System::nanoTime, tenant -> false),
-                new LocalDestination.Consumers(delivery, each -> Optional.of("unknown"), false),
+                new LocalDestination.Consumers(delivery, each -> Optional.of("unknown"), () -> false, false),
                 new Tables("default", () -> parking, () -> true, () -> true));
     }
 

@@ -61,6 +61,9 @@ class RulesTest {
             QUEUE_DRAINS     | BROKER+LOCAL      | PARK            | 0      | POSTPONE       | PT0.004S | 0
             QUEUE_DRAINS     | BROKER+LOCAL      | PARK            | 7      | POSTPONE       | PT0.512S | 0
             QUEUE_DRAINS     | BROKER+LOCAL      | PARK            | 8      | PARK           | PT0S     | 0
+            PAUSED           | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
+            PAUSED           | PARKED_COPY       | PARK            | 50     | POSTPONE       | PT1S     | 0
+            PAUSED           | *                 | RETRY+SKIP+NACK | 50     | POSTPONE       | PT1S     | 0
             QUEUE_IS_BLOCKED | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
             CONFLICT         | *                 | *               | 4      | REPEAT         | PT0S     | 0
             CONFLICT         | *                 | RETRY+SKIP+NACK | 5      | RETRY          | PT1S     | 1

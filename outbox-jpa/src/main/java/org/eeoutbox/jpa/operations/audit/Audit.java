@@ -110,13 +110,17 @@ public final class Audit {
                         : !id.toLowerCase(Locale.ROOT).contains(plain));
     }
 
+    /** The operator's name as a column can hold it. The container puts no limit on a caller's name. */
+    public static String actor(Session session) {
+        String actor = session.actor().replace('\0', '\uFFFD');
+        return actor.substring(0, Math.min(actor.length(), MAX_ACTOR));
+    }
+
     private static void insert(
             Session session, String action, Intent intent, boolean done, Map<String, @Nullable Object> columns)
             throws SQLException {
-        // The container puts no limit on a caller's name.
-        String actor = session.actor().replace('\0', '\uFFFD');
         columns.put("id", UuidCreator.getTimeOrderedEpoch());
-        columns.put("actor", actor.substring(0, Math.min(actor.length(), MAX_ACTOR)));
+        columns.put("actor", actor(session));
         columns.put("action", action);
         columns.put("reason", intent.reason());
         if (session.hasVersion(OUTCOME_VERSION)) {

@@ -69,7 +69,7 @@ public final class Reprocess {
     }
 
     /** Throws for a name that no consumer can have, and no audit row could hold. */
-    public static Outcome run(Operator operator, UUID id, String consumer, Intent intent) {
+    static void requireValidName(String consumer) {
         if (consumer.isBlank()
                 || consumer.length() > ConsumerTable.MAX_NAME
                 || consumer.indexOf('\0') >= 0
@@ -77,6 +77,10 @@ public final class Reprocess {
             throw new OutboxOperationException("The consumer's name must have 1 to " + ConsumerTable.MAX_NAME
                     + " valid characters that are not all blank. Give the value of its @Idempotent.");
         }
+    }
+
+    public static Outcome run(Operator operator, UUID id, String consumer, Intent intent) {
+        requireValidName(consumer);
         return Audit.decide(
                 operator,
                 "reprocess",

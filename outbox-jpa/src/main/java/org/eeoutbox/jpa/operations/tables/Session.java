@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.operations.tables;
 
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,10 +9,13 @@ import java.util.UUID;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.spi.ShardId;
 
 /** One transaction of an operator: its statements, locks and state transitions. */
@@ -104,9 +108,43 @@ public final class Session {
 
     /** When a due event will be sent, for a message. */
     public String soon(String channel) throws SQLException {
+        ConsumerPause pause = stoppedChannels().get(channel);
+        if (pause != null) {
+            return "once the consumer '" + pause.consumer() + "' is resumed";
+        }
         return sql.exists("SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel)
                 ? "once the channel '" + channel + "' is resumed"
                 : "now";
+    }
+
+    /** The channels that no relay claims because a running consumer is paused. */
+    public Map<String, ConsumerPause> stoppedChannels() throws SQLException {
+        Map<String, ConsumerPause> stopped = new HashMap<>();
+        for (SubscriptionTable.Row row : subscriptions()) {
+            if (row.running() && row.pause().isPresent()) {
+                row.subscription()
+                        .stoppedByPause()
+                        .forEach(channel -> stopped.put(channel, row.pause().get()));
+            }
+        }
+        return stopped;
+    }
+
+    /** None if the tables are too old, or if the roles have not been renewed since their migration. */
+    public List<SubscriptionTable.Row> subscriptions() throws SQLException {
+        if (!hasVersion(SubscriptionTable.SCHEMA_VERSION)) {
+            return List.of();
+        }
+        Savepoint before = sql.connection().setSavepoint();
+        try {
+            return new SubscriptionTable(sql).all();
+        } catch (SQLException e) {
+            if (!SqlErrors.isDenied(e)) {
+                throw e;
+            }
+            sql.connection().rollback(before);
+            return List.of();
+        }
     }
 
     /** Whether nothing publishes the channel. A pause does not stop an external reader. */

@@ -41,9 +41,6 @@ final class Lookup {
         private static final long serialVersionUID = 1L;
     }
 
-    /** H2's "not enough rights". The other databases use class 42. */
-    private static final String NO_RIGHTS = "90096";
-
     /** The most values in one IN list. */
     static final int CHUNK = 500;
 
@@ -88,8 +85,7 @@ final class Lookup {
         try {
             return read.rows();
         } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
-            if (!state.startsWith("42") && !state.equals(NO_RIGHTS)) {
+            if (!SqlErrors.isDenied(e)) {
                 throw e;
             }
             unreadable.put(

@@ -28,14 +28,19 @@ import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
-/** Derives each channel's state from the tables. Never reads history. */
-public record OverviewQuery(Sql sql, Instant now) {
+/**
+ * Derives each channel's state from the tables. Never reads history.
+ *
+ * @param stopped the channels that no relay claims because a consumer is paused
+ */
+public record OverviewQuery(Sql sql, Instant now, Map<String, ConsumerPause> stopped) {
 
     private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
@@ -132,6 +137,14 @@ public record OverviewQuery(Sql sql, Instant now) {
         }
         if (registration.pausedSince() != null) {
             return new Verdict(State.PAUSED, pause(channel, registration.pausedSince()));
+        }
+        ConsumerPause pause = stopped.get(channel);
+        if (pause != null) {
+            return new Verdict(
+                    State.PAUSED,
+                    "The consumer '" + pause.consumer() + "' was paused at "
+                            + pause.since().truncatedTo(ChronoUnit.SECONDS) + " by " + pause.actor() + ": "
+                            + pause.reason());
         }
         if (registration.external()) {
             return new Verdict(State.EXTERNAL, "An external reader publishes this channel.");

@@ -38,7 +38,10 @@ public final class ProductionDatabase implements AutoCloseable {
                 .source("roles")
                 .orElseThrow();
         execute(mySql ? roles.replaceAll("(?m)^--.*", "").split(";\n", 0) : new String[] {roles});
-        execute("CREATE TABLE effect (name varchar(200))", "GRANT INSERT ON effect TO outbox_application");
+        String id = mySql ? "AUTO_INCREMENT PRIMARY KEY" : "GENERATED ALWAYS AS IDENTITY";
+        execute(
+                "CREATE TABLE effect (name varchar(200), id bigint " + id + ")",
+                "GRANT INSERT ON effect TO outbox_application");
         nodes = new Database(user("shop", "outbox_application, outbox_relay") + parameters);
         operator = unpooled(user("oncall", "outbox_operator"));
         eraser = unpooled(user("privacy", "outbox_operator, outbox_eraser"));

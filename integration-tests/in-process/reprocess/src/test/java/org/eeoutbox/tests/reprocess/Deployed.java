@@ -78,6 +78,7 @@ abstract class Deployed {
                 "inbox_sequence",
                 "aggregate",
                 "consumer",
+                "subscription",
                 "shard",
                 "channel")) {
             database.execute("DELETE FROM outbox_" + table);
@@ -115,8 +116,10 @@ abstract class Deployed {
         beans.addAll(List.of(moreBeans));
         application = new Application(database.nodes, config, beans);
         Node node = startNode();
-        eventually(
-                () -> database.strings("SELECT consumer FROM outbox_consumer").size() == 3);
+        if (from != Source.CONNECTOR || onFailure.equals("park")) {
+            eventually(() ->
+                    database.strings("SELECT consumer FROM outbox_consumer").size() == 3);
+        }
         return node;
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -34,6 +35,7 @@ final class Node implements Host, AutoCloseable {
     final Link link = new Link();
     final List<OutboxEvent> sentToBroker = new CopyOnWriteArrayList<>();
 
+    private final AtomicInteger ticks = new AtomicInteger();
     private final Application application;
     private final ScheduledExecutorService heartbeat = Executors.newSingleThreadScheduledExecutor(this);
     private final DataSource source;
@@ -53,7 +55,7 @@ final class Node implements Host, AutoCloseable {
                     this::subscribe);
         }
         node.startConsumers();
-        var unused = heartbeat.scheduleWithFixedDelay(node::tick, 0, 20, TimeUnit.MILLISECONDS);
+        var unused = heartbeat.scheduleWithFixedDelay(this::tick, 0, 20, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -76,6 +78,20 @@ final class Node implements Host, AutoCloseable {
     @Override
     public boolean hasIncomingConnectors() {
         return false;
+    }
+
+    private void tick() {
+        node.tick();
+        ticks.incrementAndGet();
+    }
+
+    void awaitHeartbeats(int count) {
+        int wanted = ticks.get() + count;
+        Deployed.eventually(() -> ticks.get() >= wanted);
+    }
+
+    boolean isPaused(String consumer) {
+        return node.delivery().orElseThrow().pauses().isPaused("orders", consumer);
     }
 
     private void subscribe(Subscriber<? super Message<?>> consumers) {

@@ -1,0 +1,117 @@
+package org.eeoutbox.jpa.operations.change;
+
+import static java.util.stream.Collectors.joining;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.Subscription;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable.Row;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.Outcome;
+
+/** Pauses and resumes one consumer, and explains what follows. */
+public record ConsumerActions(String channel, String consumer, Intent intent) {
+
+    private static final int MAX_LISTED = 20;
+
+    /** Rejects names that no table can hold. */
+    public ConsumerActions {
+        EventCriteria.in(EventState.PENDING).channel(channel);
+        Reprocess.requireValidName(consumer);
+    }
+
+    /** The audit entry has the consumer's own channel, which names both. */
+    public Outcome setPaused(Operator operator, boolean paused) {
+        String verb = paused ? "pause" : "resume";
+        return operator.run(verb + " the consumer " + consumer, intent.dryRun(), session -> {
+            Outcome outcome = decide(session, paused);
+            Audit.write(session, verb + "-consumer", intent, Parking.channel(channel, consumer), outcome);
+            return outcome;
+        });
+    }
+
+    private Outcome decide(Session session, boolean paused) throws SQLException {
+        if (!session.hasVersion(SubscriptionTable.SCHEMA_VERSION)) {
+            return new Outcome(false, Migrations.needs(SubscriptionTable.SCHEMA_VERSION, "Pausing a consumer"));
+        }
+        SubscriptionTable table = new SubscriptionTable(session.sql());
+        List<Row> all = table.all();
+        Optional<Row> found = all.stream()
+                .filter(row -> isOfChannel(row) && row.subscription().consumer().equals(consumer))
+                .findFirst();
+        if (found.isEmpty()) {
+            return new Outcome(false, unknown(all));
+        }
+        Subscription own = found.get().subscription();
+        String state = "The consumer '" + consumer + "' of the channel '" + channel + "' is "
+                + (paused ? "paused" : "not paused");
+        if (!(paused ? table.pause(own, Audit.actor(session), intent.reason()) : table.resume(own))) {
+            return new Outcome(false, state + "; nothing changed.");
+        }
+        List<Row> others = all.stream()
+                .filter(row -> isOfChannel(row) && row.running() && !row.equals(found.get()))
+                .toList();
+        String idle = found.get().running()
+                ? ""
+                : " No node has reported this consumer in the last " + ConsumerTable.VALIDITY.toMinutes() + " minutes.";
+        return new Outcome(
+                true, state + " now. " + (paused ? afterPause(own, others) : afterResume(own, others)) + idle);
+    }
+
+    private boolean isOfChannel(Row row) {
+        return row.subscription().channel().equals(channel);
+    }
+
+    private String unknown(List<Row> all) {
+        String known = all.stream()
+                .filter(Row::running)
+                .limit(MAX_LISTED)
+                .map(row -> "'" + row.subscription().consumer() + "' of '"
+                        + row.subscription().channel() + "'")
+                .collect(joining(", "));
+        return "No node has reported a consumer '" + consumer + "' of the channel '" + channel + "'. "
+                + (known.isEmpty()
+                        ? "Nodes of release 6 report theirs to the default store, within a minute of a migration. If you"
+                                + " use the roles, run the SQL from 'outboxctl schema print --roles' again."
+                        : "Known consumers: " + known + ".");
+    }
+
+    private static String afterPause(Subscription own, List<Row> others) {
+        String events;
+        if (own.parks()) {
+            events = "Its events are parked in order" + (others.isEmpty() ? "." : ", and the other consumers go on.");
+        } else {
+            events = (own.local()
+                            ? "The events stay in the outbox."
+                            : "The events stay in the broker, as long as that retains them.")
+                    + (others.isEmpty()
+                            ? ""
+                            : " The channel has no on-failure=park, so these consumers wait too: " + names(others)
+                                    + ".");
+        }
+        return events + " Each node stops at its next heartbeat, and running calls finish."
+                + " Nodes of release 5 and earlier ignore the pause.";
+    }
+
+    private static String afterResume(Subscription own, List<Row> others) {
+        List<Row> paused =
+                others.stream().filter(row -> row.pause().isPresent()).toList();
+        return own.parks() || paused.isEmpty()
+                ? "It gets the events that it has missed, in order."
+                : "The channel has no on-failure=park, so it waits until these are resumed too: " + names(paused) + ".";
+    }
+
+    private static String names(List<Row> rows) {
+        return rows.stream().map(row -> row.subscription().consumer()).collect(joining(", "));
+    }
+}
