@@ -109,6 +109,8 @@ public enum RelayLog implements LogMessage {
     /** Such a key is meant for encryption or authentication. */
     IGNORED_SECURITY_KEY(
             251, Level.ERROR, "%s This is a security setting: the connection may be unencrypted or unauthenticated."),
+    /** Such a key is a connector in shared settings, for a channel whose name is close to a local one's. */
+    SIMILAR_CHANNEL(382, Level.ERROR, "%s"),
     /** A consumer's class is no bean. */
     NO_BEAN(
             261,

@@ -3,6 +3,7 @@ package org.eeoutbox.internal.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -176,7 +177,7 @@ public record ChannelProperties(
     /**
      * Reads all attributes.
      *
-     * @return the values by bare name, sorted
+     * @return the values by bare name, sorted; for a disabled channel, without those whose expression cannot be resolved
      */
     public Map<String, String> attributes() {
         Set<String> names = new TreeSet<>(defaults.keySet());
@@ -188,7 +189,15 @@ public record ChannelProperties(
             prefixes.forEach(each -> ConfigKey.of(listed).after(each).ifPresent(rest -> names.add(rest.meant())));
         }
         Map<String, String> attributes = new TreeMap<>();
-        names.forEach(name -> value(name).ifPresent(value -> attributes.put(name, value)));
+        for (String name : names) {
+            try {
+                value(name).ifPresent(value -> attributes.put(name, value));
+            } catch (NoSuchElementException | IllegalArgumentException unresolved) {
+                if (isEnabled()) {
+                    throw unresolved;
+                }
+            }
+        }
         return attributes;
     }
 

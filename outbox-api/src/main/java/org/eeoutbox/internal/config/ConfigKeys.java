@@ -50,8 +50,9 @@ public final class ConfigKeys {
      */
     public ConfigKeys(Config config) {
         this.config = config;
-        List<String> prefixes = profiles(
-                        new ConfigReader(config).text(Config.PROFILE).orElse(""))
+        List<String> prefixes = Stream.of(Config.PROFILE, "smallrye.config.profile", "smallrye.config.profile.parent")
+                .flatMap(key -> new ConfigReader(config).text(key).stream())
+                .flatMap(ConfigKeys::profiles)
                 .map(profile -> "%" + profile + ".")
                 .flatMap(
                         prefix -> Stream.of(prefix, ConfigKey.variableOf(prefix).text()))
@@ -91,10 +92,19 @@ public final class ConfigKeys {
     /**
      * Lists keys and variables.
      *
-     * @return sorted, and without the keys that {@linkplain #hasVariable have a variable}
+     * @return sorted, and without the keys that {@linkplain #hasVariable have a variable} or are the guess for another key
      */
     public Stream<ConfigKey> written() {
-        return names.stream().map(ConfigKey::of).filter(key -> key.isVariable() || !hasVariable(key.text()));
+        Set<String> guesses = new HashSet<>();
+        for (String name : names) {
+            // A variable may have a key's exact name, dots and capitals included.
+            if (!name.equals(name.toLowerCase(Locale.ROOT))) {
+                guesses.add(ConfigKey.dotted(name));
+            }
+        }
+        return names.stream()
+                .map(ConfigKey::of)
+                .filter(key -> key.isVariable() || !(hasVariable(key.text()) || guesses.contains(key.text())));
     }
 
     /**

@@ -53,7 +53,7 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
                 .toList();
     }
 
-    private static List<PropertiesFile> files(ClassLoader loader, String suffix) {
+    static List<PropertiesFile> files(ClassLoader loader, String suffix) {
         return loader.resources("META-INF/microprofile-config" + suffix + ".properties")
                 .map(PropertiesRepairs::read)
                 .toList();
@@ -85,7 +85,7 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
         return properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
     }
 
-    private record PropertiesFile(String name, Map<String, String> intended, Set<String> seenByServer) {
+    record PropertiesFile(String name, Map<String, String> intended, Set<String> seenByServer) {
 
         Stream<ConfigSource> strippedProfile() {
             return Stream.ofNullable(intended.get(Config.PROFILE))

@@ -61,8 +61,13 @@ record KeyChecks(DeploymentFacts facts) {
                             + " because '" + STRICT + "' is set. Correct or remove each key.");
         }
         for (IgnoredKey each : ignored) {
-            (each.kind() == IgnoredKey.Kind.SECURITY ? RelayLog.IGNORED_SECURITY_KEY : RelayLog.IGNORED_KEY)
-                    .log(each.message());
+            RelayLog log =
+                    switch (each.kind()) {
+                        case SECURITY -> RelayLog.IGNORED_SECURITY_KEY;
+                        case CONNECTOR -> RelayLog.SIMILAR_CHANNEL;
+                        case SETTING, CHANNEL -> RelayLog.IGNORED_KEY;
+                    };
+            log.log(each.message());
         }
         return ignored;
     }

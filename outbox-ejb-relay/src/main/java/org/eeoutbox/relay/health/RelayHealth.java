@@ -72,7 +72,7 @@ final class RelayHealth {
             verdict = with(verdict, status, !unready);
         }
         for (IgnoredKey key : node.ignoredKeys()) {
-            if (key.kind() == IgnoredKey.Kind.SECURITY) {
+            if (key.isSevere()) {
                 verdict = verdict.with("setting " + key.key(), "has no effect: " + key.advice());
             }
         }

@@ -14,8 +14,15 @@ public record IgnoredKey(String key, Kind kind, String advice) {
         SETTING,
         /** A setting for encryption or authentication. */
         SECURITY,
+        /** A connector that a local channel with a similar name may have been meant to get. */
+        CONNECTOR,
         /** A whole channel, which the application does not use. */
         CHANNEL
+    }
+
+    /** Whether it is logged as an error, and named by the health check. */
+    public boolean isSevere() {
+        return kind == Kind.SECURITY || kind == Kind.CONNECTOR;
     }
 
     /** A whole sentence. */

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,12 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ApplicationFiles;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.KnownAttributes;
@@ -40,6 +43,26 @@ public final class KeyAudit {
         Optional<IgnoredKey> check(ConfigKey key, ConfigKey attribute);
     }
 
+    /** A key that resembles the {@code intended} connector key, which is not set. */
+    private record LostConnector(ConfigKey key, String intended) {
+
+        /** Whether the key would be right for a channel with a similar name, which another application may have. */
+        boolean namesAnotherChannel() {
+            return isConnectorKey(key)
+                    && !(key.isVariable() && ConfigKey.variableOf(key.text()).is(intended));
+        }
+
+        String spelling() {
+            return key.spell(intended);
+        }
+
+        /** Never as a variable, which would disable the other application's channel too. */
+        String harmlessRemedy() {
+            return "If the key is another application's, set '" + key.head().meant()
+                    + "enabled=false' in this application's microprofile-config.properties.";
+        }
+    }
+
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:}]+)}\\s*");
     private static final List<String> KAFKA_CONNECTORS = List.of("outbox-kafka", "smallrye-kafka", "liberty-kafka");
     private static final String INCOMING = "mp.messaging.incoming.";
@@ -55,8 +78,12 @@ public final class KeyAudit {
     /** Those that are meant for Reactive Messaging and have a value in the active profile. */
     private final List<ConfigKey> keys;
 
+    /** What the application's own files set, in any profile. */
+    private final List<Map.Entry<String, String>> ownSettings =
+            ApplicationFiles.settings(ApplicationLoader.of(KeyAudit.class));
+
     /** In any profile, and with any value. */
-    private final List<ConfigKeys.Definition> connectorKeys;
+    private final List<Map.Entry<String, String>> connectorKeys;
 
     private final Map<String, Rule> rules = new TreeMap<>(LONGEST_FIRST);
 
@@ -71,11 +98,31 @@ public final class KeyAudit {
         this.channels = new TreeSet<>(channels);
         this.keys = all.written()
                 .filter(key -> key.afterTypoOf("mp.messaging.").isPresent())
-                .filter(key -> reader.text(key.text()).isPresent())
+                .filter(key -> value(key.text()).isPresent() && !isUnset(key))
                 .toList();
-        this.connectorKeys = all.definitions().stream()
-                .filter(each -> each.key().matches("*" + CONNECTOR))
+        this.connectorKeys = Stream.concat(
+                        ownSettings.stream().filter(each -> each.getKey().endsWith(CONNECTOR)),
+                        all.definitions().stream()
+                                .filter(each -> each.key().matches("*" + CONNECTOR))
+                                .map(each -> Map.entry(each.key().text(), each.value())))
                 .toList();
+    }
+
+    /** Whoever needs a value reports an expression in it that cannot be resolved. */
+    private Optional<String> value(String key) {
+        try {
+            return reader.text(key);
+        } catch (NoSuchElementException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A variable keeps its value under its own name when an empty key overrides it. */
+    private boolean isUnset(ConfigKey key) {
+        return key.isVariable()
+                && all.names().stream()
+                        .filter(key::is)
+                        .anyMatch(name -> value(name).isEmpty());
     }
 
     /**
@@ -84,22 +131,34 @@ public final class KeyAudit {
      * @throws OutboxConfigurationException with the key as it is written and as it should be
      */
     public void requireNoLostConnector(String channel) {
+        for (LostConnector lost : lostConnectors(channel)) {
+            String key = lost.key().text();
+            if (!lost.namesAnotherChannel()
+                    || ownSettings.stream().anyMatch(each -> each.getKey().equals(key))) {
+                throw new OutboxConfigurationException("The channel '" + channel + "' has no connector, because '"
+                        + key + "' has no effect. Its events would not pass through a broker. Write '"
+                        + lost.spelling() + "' instead, or remove the key if the channel is meant to be local."
+                        + (lost.namesAnotherChannel() ? " " + lost.harmlessRemedy() : ""));
+            }
+        }
+    }
+
+    private List<LostConnector> lostConnectors(String channel) {
+        List<LostConnector> lost = new ArrayList<>();
         for (String prefix : List.of(MessagingKeys.channel(channel), MessagingKeys.incoming(channel))) {
             if (properties(prefix).value(CONNECTOR).isPresent()) {
-                return;
+                break;
             }
             for (ConfigKey key : keys) {
                 boolean meant = Spelling.isTypoOf(key.text(), prefix + CONNECTOR)
                         || (Spelling.isTypoOf(key.head().text(), prefix)
                                 && knownConnector(key).isPresent());
-                if (meant && !isOfAnother(key, channel) && !isOfDisabledChannel(key)) {
-                    throw new OutboxConfigurationException("The channel '" + channel + "' has no connector, because '"
-                            + key.text() + "' has no effect. Its events would not pass through a broker. Write '"
-                            + key.spell(unquoted(prefix) + CONNECTOR)
-                            + "' instead, or remove the key if the channel is meant to be local.");
+                if (meant && !isOfAnother(key, channel) && disabling(key).isEmpty()) {
+                    lost.add(new LostConnector(key, unquoted(prefix) + CONNECTOR));
                 }
             }
         }
+        return lost;
     }
 
     private boolean isOfAnother(ConfigKey key, String channel) {
@@ -109,10 +168,15 @@ public final class KeyAudit {
                 .anyMatch(key.head()::is);
     }
 
-    private boolean isOfDisabledChannel(ConfigKey connectorKey) {
-        return reader.text(connectorKey.head().meant() + "enabled")
-                .map(config.getConverter(Boolean.class).orElseThrow()::convert)
-                .equals(Optional.of(false));
+    /** Finds the channel's {@code enabled=false}. A variable does not show its channel's punctuation, so any will do. */
+    private Optional<ConfigKey> disabling(ConfigKey connectorKey) {
+        ConfigKey enabled = ConfigKey.variableOf(connectorKey.head().text() + "enabled");
+        return keys.stream()
+                .filter(key -> enabled.is(key.text()))
+                .filter(key -> value(key.text())
+                        .map(config.getConverter(Boolean.class).orElseThrow()::convert)
+                        .equals(Optional.of(false)))
+                .findFirst();
     }
 
     /**
@@ -128,7 +192,7 @@ public final class KeyAudit {
         users.forEach((connector, channels) -> addConnector(connector, channels, connected, bindings));
         for (String connector : KAFKA_CONNECTORS) {
             if (!users.containsKey(connector)
-                    && connectorKeys.stream().noneMatch(each -> each.value().equals(connector))) {
+                    && connectorKeys.stream().noneMatch(each -> each.getValue().equals(connector))) {
                 rules.putIfAbsent(
                         MessagingKeys.connector(connector), (key, attribute) -> leftBehind(key, attribute, connected));
             }
@@ -138,6 +202,17 @@ public final class KeyAudit {
         keys.forEach(this::addIfUnusedChannel);
 
         List<IgnoredKey> ignored = new ArrayList<>();
+        for (String channel : local) {
+            for (LostConnector lost : lostConnectors(channel)) {
+                if (!lost.namesAnotherChannel()) {
+                    continue; // It has failed the deployment already, unless this node does not publish.
+                }
+                rules.putIfAbsent(lost.key().head().text(), Rule.ACCEPT);
+                String advice = "the channel '" + channel + "' is local, so its events do not pass through a broker. If"
+                        + " they should, set '" + lost.spelling() + "'. " + lost.harmlessRemedy();
+                ignored.add(new IgnoredKey(lost.key().text(), Kind.CONNECTOR, advice));
+            }
+        }
         keys.forEach(key -> check(key).ifPresent(ignored::add));
         for (String channel : local) {
             prefixes(channel)
@@ -268,15 +343,14 @@ public final class KeyAudit {
 
     /** It may be another application's, so only a connector of the outbox is reported, and none of its attributes. */
     private void addIfUnusedChannel(ConfigKey key) {
-        boolean ofChannel = key.after(INCOMING).or(() -> key.after(OUTGOING)).isPresent();
-        if (!ofChannel
-                || !key.matches("*." + CONNECTOR)
-                || rules.keySet().stream().anyMatch(key.head()::is)) {
+        if (!isConnectorKey(key) || rules.keySet().stream().anyMatch(key.head()::is)) {
             return;
         }
         String prefix = key.head().text();
-        if (isOfDisabledChannel(key)) {
+        Optional<ConfigKey> disabling = disabling(key);
+        if (disabling.isPresent()) {
             rules.put(prefix, Rule.ACCEPT);
+            rules.putIfAbsent(disabling.get().head().text(), Rule.ACCEPT);
         } else if (ofOutbox.stream().noneMatch(known -> Spelling.isTypoOf(prefix, known))) {
             boolean own = knownConnector(key).orElse("").startsWith("outbox-");
             String advice =
@@ -297,7 +371,8 @@ public final class KeyAudit {
     }
 
     private boolean mentionsConnector(String prefix) {
-        return connectorKeys.stream().anyMatch(each -> each.key().matches("*" + prefix + CONNECTOR));
+        return connectorKeys.stream()
+                .anyMatch(each -> ConfigKey.of(each.getKey()).matches("*" + prefix + CONNECTOR));
     }
 
     private Optional<String> knownConnector(ConfigKey key) {
@@ -313,6 +388,10 @@ public final class KeyAudit {
                 key.text(),
                 AttributeCheck.kindOf(attribute.text()),
                 "did you mean '" + key.spell(intendedPrefix + attribute.text()) + "'?"));
+    }
+
+    private static boolean isConnectorKey(ConfigKey key) {
+        return key.matches(INCOMING + "*." + CONNECTOR) || key.matches(OUTGOING + "*." + CONNECTOR);
     }
 
     /** A name with a dot stands with and without quotes. */

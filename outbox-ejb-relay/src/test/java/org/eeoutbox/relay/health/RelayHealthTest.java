@@ -45,14 +45,22 @@ class RelayHealthTest {
     }
 
     @Test
-    void onlyIgnoredSecuritySettingsAreNamedAndTheCheckStaysUp() {
+    void onlyIgnoredSecuritySettingsAndConnectorsAreNamedAndTheCheckStaysUp() {
         ignored = List.of(
                 new IgnoredKey("a.group-id", IgnoredKey.Kind.SETTING, "advice"),
+                new IgnoredKey("job.connector", IgnoredKey.Kind.CONNECTOR, "local"),
                 new IgnoredKey("a.security-protocol", IgnoredKey.Kind.SECURITY, "advice"));
 
         assertThat(RelayHealth.channels(status()))
                 .isEqualTo(new Verdict(
-                        true, Map.of("relay", "off", "setting a.security-protocol", "has no effect: advice")));
+                        true,
+                        Map.of(
+                                "relay",
+                                "off",
+                                "setting a.security-protocol",
+                                "has no effect: advice",
+                                "setting job.connector",
+                                "has no effect: local")));
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.io.Reader;
 import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,17 +22,22 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.relay.consumer.ConsumerFacts;
 import org.eeoutbox.relay.consumer.ConsumerMethod;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.MessagingConfig;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +54,35 @@ class MessagingKeysTest {
     static final MessagingSupport WAR = MessagingSupport.of(true, true, false, OWN, Set.of());
     static final MessagingSupport BARE = MessagingSupport.of(true, false, false, OWN, Set.of());
 
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+    @TempDir
+    Path classes;
+
+    @BeforeEach
+    void enterTheApplication() throws IOException {
+        enter(classes);
+    }
+
+    @AfterEach
+    void leaveTheApplication() {
+        Thread.currentThread().setContextClassLoader(loader);
+    }
+
+    private void enter(Path root) throws IOException {
+        Thread.currentThread()
+                .setContextClassLoader(
+                        new URLClassLoader(new URL[] {root.toUri().toURL()}, loader));
+    }
+
+    /** Any other setting comes from a source that others may share. */
+    private void ownFile(String suffix, String line) throws IOException {
+        Path folder = Files.createDirectories(classes.resolve("META-INF"));
+        Files.write(
+                folder.resolve("microprofile-config" + suffix + ".properties"),
+                settings(line).entrySet().stream().map(Object::toString).toList());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # channel   | written                                      | intended
@@ -59,13 +95,14 @@ class MessagingKeysTest {
             orders      | in.order.connector                           | in.orders.connector
             orders      | mp.mesaging.outgoing.orders.connector        | out.orders.connector
             orders      | mp.messaging.outgoin.orders.connector        | out.orders.connector
-            orders      | MP_MESSAGING_OUTGOING_ORDER_CONNECTOR        | MP_MESSAGING_OUTGOING_ORDERS_CONNECTOR
             paid-orders | out.paid_orders.connector                    | out.paid-orders.connector
             paid-orders | out.paidOrders.connector                     | out.paid-orders.connector
             paid-orders | MP_MESSAGING_OUTGOING_PAID-ORDERS_CONNECTOR  | MP_MESSAGING_OUTGOING_PAID_ORDERS_CONNECTOR
             shop.orders | out.shop-orders.connector                    | out.shop.orders.connector
             """)
-    void aConnectorThatMissesALocalChannelFailsWithBothKeys(String channel, String written, String intended) {
+    void aConnectorThatMissesALocalChannelFailsWithBothKeys(String channel, String written, String intended)
+            throws IOException {
+        ownFile("", written + "=outbox-kafka");
         for (MessagingSupport support : List.of(WAR, BARE)) {
             DeploymentFacts facts = facts(channel, written + "=outbox-kafka", support);
 
@@ -74,6 +111,164 @@ class MessagingKeysTest {
                     .satisfies(problem -> assertThat(problem.getMessage())
                             .contains("'" + key(written) + "' has no effect", "Write '" + key(intended) + "'"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "orders, out.orders.conector",
+        "orders, out.order.conector",
+        "orders, out.orders.type",
+        "orders, mp.mesaging.outgoing.orders.connector",
+        "orders, mp.messaging.outgoin.orders.connector",
+        "orders, MP_MESSAGING_OUTGOING_ORDERS_CONECTOR",
+        "paid-orders, MP_MESSAGING_OUTGOING_PAID-ORDERS_CONNECTOR"
+    })
+    void aKeyThatIsRightForNoChannelFailsFromASharedSourceToo(String channel, String written) {
+        assertThat(new ChannelPlanner(facts(channel, written + "=outbox-kafka", WAR))
+                        .plan()
+                        .problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.getMessage())
+                        .contains("'" + key(written) + "' has no effect")
+                        .doesNotContain("enabled"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "%prod."})
+    void aSimilarNameInTheApplicationsFileFailsAndOffersTheHarmlessRemedy(String profile) throws IOException {
+        String settings = profile + "out.job.connector=outbox-kafka mp.config.profile=prod";
+        ownFile("", settings);
+
+        assertThat(new ChannelPlanner(facts("jobs", settings, WAR)).plan().problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem)
+                        .hasMessageContainingAll(key("out.jobs.connector"), key("out.job.enabled=false")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # channel   | shared prefix                     | intended                                    | remedy
+            jobs        | out.job.                          | out.jobs.connector                          | out.job.enabled
+            jobs        | in.job.                           | in.jobs.connector                           | in.job.enabled
+            orders      | MP_MESSAGING_OUTGOING_ORDER_      | MP_MESSAGING_OUTGOING_ORDERS_CONNECTOR      | out.order.enabled
+            paid-orders | MP_MESSAGING_OUTGOING_PAID_ORDER_ | MP_MESSAGING_OUTGOING_PAID_ORDERS_CONNECTOR | out.paid.order.enabled
+            """)
+    void aSimilarNameInASharedSourceDeploysWithOneErrorAndAHealthDetail(
+            String channel, String prefix, String intended, String remedy) throws IOException {
+        ownFile("", "outbox.schema=create");
+        ConfigKey shared = ConfigKey.of(prefix);
+        String connector = prefix + shared.spell("connector");
+        String settings = connector + "=outbox-kafka " + prefix + shared.spell("security.protocol") + "=SSL";
+        DeploymentFacts facts = facts(channel, settings, WAR);
+
+        assertThat(deploy(facts).channel(channel).isLocal()).isTrue();
+        assertThat(PlanLog.of(() -> ignored(facts)))
+                .singleElement()
+                .asString()
+                .contains("SEVERE OUTBOX-382", key(connector), key(intended), key(remedy) + "=false");
+        assertThat(ignored(facts)).singleElement().matches(IgnoredKey::isSevere);
+
+        String strict = settings + " outbox.messaging.strict=true";
+        assertThatThrownBy(() -> ignored(facts(channel, strict, WAR))).hasMessageContaining(key(remedy));
+        assertThat(ignored(facts(channel, strict + " " + remedy + "=false", WAR)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"out.paid-order.enabled", "MP_MESSAGING_OUTGOING_PAID_ORDER_ENABLED"})
+    void aVariablesChannelWithAHyphenCanBeDisabled(String enabled) {
+        String settings = "MP_MESSAGING_OUTGOING_PAID_ORDER_CONNECTOR=outbox-kafka " + enabled + "=false";
+
+        assertThat(ignored(facts("paid-orders", settings, WAR))).isEmpty();
+    }
+
+    @Test
+    void aNodeThatDoesNotPublishOnlyWarnsOfAMisspeltConnector() {
+        assertThat(ignored(facts("orders", "outbox.relay=off out.orders.conector=outbox-kafka", WAR)))
+                .singleElement()
+                .matches(each -> !each.isSevere());
+    }
+
+    @Test
+    void anEmptySystemPropertyUnsetsAVariable() {
+        DeploymentFacts facts = layered(
+                "orders",
+                "MP_MESSAGING_OUTGOING_ORDERS_CONNECTOR=outbox-kafka MP_MESSAGING_OUTGOING_ORDERS_TOPIC=t",
+                "out.orders.connector=");
+
+        assertThat(deploy(facts).channel("orders").isLocal()).isTrue();
+        assertThat(ignored(facts)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${unset}", "${vault::secret}", "${loop}"})
+    void aDisabledChannelMayHaveAnExpressionThatCannotBeResolved(String expression) {
+        for (String prefix : List.of("out.invoices.", "out.borders.", "in.orders-loopback.")) {
+            String settings = "loop=${loop} out.orders.connector=outbox-kafka " + prefix + "connector=smallrye-kafka "
+                    + prefix + "enabled=false " + prefix + "client.id=" + expression;
+
+            assertThat(ignored(facts("orders", settings, WAR))).isEmpty();
+        }
+    }
+
+    @Test
+    void anEnabledChannelMayNot() {
+        String settings = "loop=${loop} out.orders.connector=outbox-kafka out.orders.client.id=${loop}";
+
+        assertThatThrownBy(() -> ignored(facts("orders", settings, WAR))).hasMessageContaining("loop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void attributesMayWaitForAConnectorInAnInactiveProfilesFile(boolean packed, @TempDir Path lib) throws IOException {
+        ownFile("", "out.orders.topic=t");
+        ownFile("-live", "out.orders.connector=outbox-kafka");
+        ownFile("-malformed", "folder=C:\\users");
+        if (packed) {
+            Path jar = lib.resolve("my shop.jar");
+            ToolProvider.findFirst("jar")
+                    .orElseThrow()
+                    .run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), ".");
+            enter(jar);
+        }
+
+        assertThat(ignored(facts("orders", "out.orders.topic=t", WAR))).isEmpty();
+        assertThat(ignored(facts("invoices", "out.invoices.topic=t", WAR))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"SMALLRYE_CONFIG_PROFILE=prod", "SMALLRYE_CONFIG_PROFILE=eu SMALLRYE_CONFIG_PROFILE_PARENT=prod"
+            })
+    void smallRyesOwnKeySelectsTheProfileToo(String profile) {
+        String variables = profile + " _PROD_MP_MESSAGING_OUTGOING_PAID_ORDERS_CONNECTOR=outbox-kafka"
+                + " _PROD_MP_MESSAGING_OUTGOING_PAID_ORDERS_DESTINATION_TEMPLATE=e.{aggregateType}";
+        DeploymentFacts facts = facts("paid-orders", variables, WAR);
+
+        assertThat(deploy(facts).brokers()).hasSize(1);
+        assertThat(ignored(facts)).isEmpty();
+    }
+
+    @Test
+    void aVariableMayHaveTheExactNameOfAKeyInCamelCase() {
+        DeploymentFacts facts = layered(
+                "paidOrders",
+                "out.paidOrders.connector=outbox-kafka out.paidOrders.topic=t outbox.consumer.paidOrders.timeout=1min",
+                "outbox.messaging.strict=true");
+
+        assertThat(deploy(facts).brokers()).hasSize(1);
+        assertThat(PlanLog.of(() -> ignored(facts))).isEmpty();
+    }
+
+    private static DeploymentFacts layered(String channel, String variables, String systemProperties) {
+        Config config = new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
+                .withSources(
+                        new EnvConfigSource(settings(variables), 300),
+                        new PropertiesConfigSource(
+                                settings(systemProperties + " outbox.channels=" + channel), "system", 400))
+                .build();
+        return facts(config, List.of(channel), Map.of(), WAR);
     }
 
     @Test
@@ -90,7 +285,8 @@ class MessagingKeysTest {
     }
 
     @Test
-    void aChannelWithoutConsumersNamesTheMisspeltKeyToo() {
+    void aChannelWithoutConsumersNamesTheMisspeltKeyToo() throws IOException {
+        ownFile("", "out.order.connector=outbox-kafka");
         Config config = config(settings("outbox.channels=orders out.order.connector=outbox-kafka"));
 
         assertThat(new ChannelPlanner(facts(config, List.of(), Map.of(), WAR))
