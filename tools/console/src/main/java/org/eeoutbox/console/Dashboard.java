@@ -29,10 +29,10 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
      * A channel and its consumers.
      *
      * @param own empty if this database does not publish the channel
-     * @param counts with the consumers' parked events
+     * @param counts with the consumers' parked events; empty if all events stay in a broker
      * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
      */
-    record Group(String channel, Optional<Channel> own, Counts counts, List<Row> rows, boolean behind) {}
+    record Group(String channel, Optional<Channel> own, Optional<Counts> counts, List<Row> rows, boolean behind) {}
 
     /**
      * A consumer.
@@ -87,7 +87,8 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
             });
             boolean behind = !overview.stalledConsumers().isEmpty()
                     || consumers.keySet().stream().anyMatch(troubled::contains);
-            groups.add(new Group(channel, own, Counts.of(channel, counted), rows, behind));
+            Optional<Counts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(Counts.of(channel, counted));
+            groups.add(new Group(channel, own, counts, rows, behind));
         });
         return new Dashboard(groups, Counts.sum(overview.channels(), ChannelStatus::quarantined), troubled.size());
     }

@@ -4,7 +4,7 @@
 const REFRESH_MILLIS = 5000;
 const TIMEOUT_MILLIS = 30000;
 const SAMPLES = 60;
-const HEIGHT = 120;
+const HEIGHT = 140;
 const COLORS = ["#5c7cfa", "#12a58a", "#e8890c", "#c255d6", "#e64980", "#1098ad"];
 
 const byId = (id) => document.getElementById(id);
