@@ -58,7 +58,7 @@ public interface OutboxInspection {
     Overview overview();
 
     /**
-     * Lists the consumers that running relays have registered. One that was removed stays listed for up to 30 minutes.
+     * Lists the consumers that running nodes have registered. One that was removed stays listed for up to 30 minutes.
      *
      * @return the consumers' names by channel, both sorted; empty before schema version 6, or if the database user may not read them
      */

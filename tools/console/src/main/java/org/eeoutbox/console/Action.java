@@ -23,6 +23,11 @@ enum Action implements Route {
             "Continues the aggregate without this event, which is kept in quarantine. If you republish it later, it arrives out of order."),
     PAUSE("Pause", "channel", "Stops publishing on all nodes. New events are still stored."),
     RESUME("Resume", "channel", "Restarts publishing on all nodes."),
+    PAUSE_CONSUMER(
+            "Pause consumer",
+            "channel consumer",
+            "Stops the calls of this consumer on all nodes. Its events are kept, and use no attempts."),
+    RESUME_CONSUMER("Resume consumer", "channel consumer", "Restarts the calls of this consumer on all nodes."),
     REPUBLISH_ALL(
             "Republish all", FILTERS + " all", "Retries the matching quarantined events. Remove the cause first."),
     DISCARD_ALL(
@@ -82,7 +87,7 @@ enum Action implements Route {
 
     /** Whether the page shows a dry run's counts before it offers the action itself. */
     boolean countsFirst() {
-        return isBulk() || this == ERASE || this == ERASE_EVENT || this == REPROCESS;
+        return isBulk() || this == ERASE || this == ERASE_EVENT || this == REPROCESS || this == PAUSE_CONSUMER;
     }
 
     /** Whether a form may run twice. A reveal changes nothing, and the others match only what was quarantined before their preview. */

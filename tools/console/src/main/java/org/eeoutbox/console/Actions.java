@@ -42,6 +42,8 @@ record Actions(Backend backend) {
             case SKIP -> operations.skip(in.aggregate(), in.id(), intent);
             case PAUSE -> operations.pause(in.required("channel"), intent);
             case RESUME -> operations.resume(in.required("channel"), intent);
+            case PAUSE_CONSUMER -> operations.pauseConsumer(in.required("channel"), in.required("consumer"), intent);
+            case RESUME_CONSUMER -> operations.resumeConsumer(in.required("channel"), in.required("consumer"), intent);
             case REPUBLISH_ALL -> Progress.of(true, operations.republish(quarantined(in), intent, progress));
             case DISCARD_ALL -> Progress.of(true, operations.discard(quarantined(in), intent, progress));
             case REPUBLISH_SELECTED -> Selection.of(operations, in).apply(id -> operations.republish(id, intent));

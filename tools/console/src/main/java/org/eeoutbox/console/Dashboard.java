@@ -16,6 +16,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
 
 /**
@@ -23,7 +24,7 @@ import org.eeoutbox.operations.Count;
  *
  * @param troubled the number of channels and consumers that need attention
  */
-record Dashboard(List<Group> groups, Count quarantined, int troubled) {
+record Dashboard(List<Group> groups, Count quarantined, int troubled, List<ConsumerPause> pauses) {
 
     /**
      * A channel and its consumers.
@@ -31,16 +32,23 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
      * @param own empty if this database does not publish the channel
      * @param counts with the consumers' parked events; empty if all events stay in a broker
      * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
+     * @param held whether the channel stands still only because one of its consumers is paused
      */
-    record Group(String channel, Optional<Channel> own, Optional<Counts> counts, List<Row> rows, boolean behind) {}
+    record Group(
+            String channel,
+            Optional<Channel> own,
+            Optional<Counts> counts,
+            List<Row> rows,
+            boolean behind,
+            boolean held) {}
 
     /**
      * A consumer.
      *
      * @param own its parked events; empty if it has never had any
-     * @param registered whether a running relay has it
+     * @param registered whether a running node has it
      */
-    record Row(String consumer, Optional<Channel> own, boolean registered) {}
+    record Row(String consumer, Optional<Channel> own, boolean registered, Optional<ConsumerPause> pause) {}
 
     record Counts(String name, Count pending, Count waiting, Count quarantined, Count blocked) {
 
@@ -72,6 +80,10 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
                 troubled.add(channel.status().name());
             }
         }
+        Map<String, ConsumerPause> pauses = new HashMap<>();
+        overview.pausedConsumers()
+                .forEach(pause -> pauses.put(Parking.channel(pause.channel(), pause.consumer()), pause));
+        troubled.addAll(pauses.keySet());
         List<Group> groups = new ArrayList<>();
         names(overview).forEach((channel, consumers) -> {
             List<Row> rows = new ArrayList<>();
@@ -83,14 +95,24 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
                 parked.ifPresent(counted::add);
                 boolean registered =
                         overview.consumers().getOrDefault(channel, List.of()).contains(consumer);
-                rows.add(new Row(consumer, parked, registered));
+                rows.add(new Row(consumer, parked, registered, Optional.ofNullable(pauses.get(parking))));
             });
             boolean behind = !overview.stalledConsumers().isEmpty()
                     || consumers.keySet().stream().anyMatch(troubled::contains);
             Optional<Counts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(Counts.of(channel, counted));
-            groups.add(new Group(channel, own, counts, rows, behind));
+            groups.add(new Group(
+                    channel,
+                    own,
+                    counts,
+                    rows,
+                    behind,
+                    own.isPresent() && isHeld(own.get().status(), rows)));
         });
-        return new Dashboard(groups, Counts.sum(overview.channels(), ChannelStatus::quarantined), troubled.size());
+        return new Dashboard(
+                groups,
+                Counts.sum(overview.channels(), ChannelStatus::quarantined),
+                troubled.size(),
+                overview.pausedConsumers());
     }
 
     /** Each channel's consumers, by the name of their parking channel. That may be shortened, so a registered name comes first. */
@@ -99,6 +121,11 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
         overview.consumers()
                 .forEach((channel, names) -> names.forEach(
                         name -> consumers.put(Parking.channel(channel, name), new ParkingChannel(channel, name))));
+        for (ConsumerPause pause : overview.pausedConsumers()) {
+            consumers.put(
+                    Parking.channel(pause.channel(), pause.consumer()),
+                    new ParkingChannel(pause.channel(), pause.consumer()));
+        }
         Map<String, Map<String, String>> channels = new TreeMap<>();
         for (Channel channel : overview.channels()) {
             String name = channel.status().name();
@@ -109,6 +136,13 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled) {
         consumers.forEach((parking, parts) -> channels.computeIfAbsent(parts.channel(), name -> new TreeMap<>())
                 .put(parking, parts.consumer()));
         return channels;
+    }
+
+    /** The state is the same as for the channel's own pause, so only the reason shows whose it is. */
+    private static boolean isHeld(ChannelStatus status, List<Row> rows) {
+        return rows.stream()
+                .anyMatch(row ->
+                        row.pause().isPresent() && status.reason().startsWith("The consumer '" + row.consumer() + "'"));
     }
 
     private static boolean needsAttention(Channel channel) {

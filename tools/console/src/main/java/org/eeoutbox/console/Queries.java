@@ -18,6 +18,7 @@ import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerInfo;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
@@ -38,6 +39,7 @@ record Queries(Backend backend) {
             Instant at,
             List<Channel> channels,
             Map<String, List<String>> consumers,
+            List<ConsumerPause> pausedConsumers,
             List<StalledConsumer> stalledConsumers,
             List<IncomingSummary> incoming,
             Optional<List<StoreSummary>> stores) {}
@@ -119,6 +121,7 @@ record Queries(Backend backend) {
                         .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
                         .toList(),
                 backend.inspection.consumersByChannel(),
+                backend.inspection.pausedConsumers(),
                 backend.relay.stalledConsumers(),
                 backend.relay.incoming().stream().map(IncomingSummary::of).toList(),
                 StoreSummary.all(backend.relay));

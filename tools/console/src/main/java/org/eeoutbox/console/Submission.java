@@ -2,6 +2,7 @@ package org.eeoutbox.console;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
@@ -50,6 +51,10 @@ record Submission(Action action, Parameters in, Instant shownAt) {
     }
 
     private boolean hasTarget(AuditEntry entry) {
+        if (action == Action.PAUSE_CONSUMER || action == Action.RESUME_CONSUMER) {
+            return entry.channel()
+                    .equals(Optional.of(Parking.channel(in.required("channel"), in.required("consumer"))));
+        }
         if (action == Action.REPROCESS) {
             // The entry's own event is the new request.
             String detail = entry.detail().orElse("");

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -138,6 +139,8 @@ final class Templates {
                 return (value, key) -> ((EventInfo) value).hasFailed();
             } else if (context instanceof EventInfo && name.equals("plainId")) {
                 return (value, key) -> ((EventInfo) value).plainAggregateId();
+            } else if (context instanceof List<?> && name.equals("size")) {
+                return (value, key) -> ((List<?>) value).size();
             } else if (context instanceof Map.Entry<?, ?> && (name.equals("key") || name.equals("value"))) {
                 return (entry, key) ->
                         key.equals("key") ? ((Map.Entry<?, ?>) entry).getKey() : ((Map.Entry<?, ?>) entry).getValue();

@@ -45,11 +45,7 @@ class AccessTest extends EmbeddedConsole {
     @ParameterizedTest
     @EnumSource
     void actingNeedsTheOperatorRole(Action action) {
-        if (action == Action.RESUME) {
-            TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
-        } else if (action == Action.REPROCESS) {
-            TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
-        }
+        makePossible(action);
         assertThat(statuses(client -> client.get(url(action)))).containsExactly(401, 403, 403, 403, 200);
         assertThat(TABLES.audited()).isEmpty();
 

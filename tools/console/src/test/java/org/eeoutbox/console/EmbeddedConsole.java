@@ -61,6 +61,20 @@ abstract class EmbeddedConsole {
         return new Parameters(values);
     }
 
+    /** Gives an action something to do with its valid parameters. */
+    static void makePossible(Action action) {
+        if (action == Action.RESUME) {
+            TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
+        } else if (action == Action.REPROCESS) {
+            TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
+        } else if (action == Action.PAUSE_CONSUMER) {
+            TABLES.subscribe(Tables.MARKUP, Tables.MARKUP, true);
+        } else if (action == Action.RESUME_CONSUMER) {
+            makePossible(Action.PAUSE_CONSUMER);
+            TABLES.sql("UPDATE outbox_subscription SET paused_since = NOW()");
+        }
+    }
+
     static String url(Route route) {
         return route.path() + "?" + valid(route).query();
     }

@@ -89,6 +89,15 @@ class OpenApiTest extends EmbeddedConsole {
     }
 
     @Test
+    void describesPausedConsumers() {
+        makePossible(Action.RESUME_CONSUMER);
+        Reply reply = VIEWER.get("api/overview");
+
+        assertResponse("/paths/~1overview/get/responses/200", reply);
+        assertThat(reply.json().getJsonArray("pausedConsumers")).hasSize(1);
+    }
+
+    @Test
     void describesIncomingChannels() {
         receive(IncomingPageTest.kafka("orders", 3, 4), IncomingPageTest.kafka("refunds", Double.NaN));
         assertResponse("/paths/~1overview/get/responses/200", VIEWER.get("api/overview"));

@@ -110,6 +110,58 @@ class OverviewTest extends EmbeddedConsole {
     }
 
     @Test
+    void aConsumerIsPausedAndResumedFromItsRow() {
+        TABLES.subscribe("orders", "billing", true);
+        TABLES.subscribe("orders", "shipping", true);
+        Reply preview = OPERATOR.submit(press("Pause shipping on orders"), REASON);
+        Reply otherTab = OPERATOR.submit(press("Pause billing on orders"), REASON);
+        assertThat(preview.text()).contains("the other consumers go on", "release 5");
+        assertThat(paused()).isEmpty();
+
+        OPERATOR.submit(preview, REASON);
+        assertThat(paused()).containsExactly("shipping");
+        Document page = VIEWER.get("").html();
+        assertThat(page.select(".consumer:has(.paused)").text())
+                .startsWith("shipping paused By operator at 20")
+                .contains(Tables.MARKUP);
+        assertThat(page.select("nav a:has(.badge)").eachText())
+                .containsExactly("Overview 2", "Quarantine 15", "Consumers 1 paused");
+        assertThat(page.select("x-text, .channels .button")).isEmpty();
+        assertThat(VIEWER.get("consumers").text()).contains("shipping on orders is paused. By operator");
+
+        OPERATOR.submit(otherTab, REASON);
+        OPERATOR.submit(press("Resume shipping on orders"), REASON);
+        assertThat(OPERATOR.submit(preview, REASON).text()).contains("has already run");
+        assertThat(paused()).containsExactly("billing");
+    }
+
+    @Test
+    void aChannelThatWaitsForItsConsumerIsResumedOnlyThroughThatConsumer() {
+        TABLES.subscribe("orders-eu", "mail", false);
+        TABLES.subscribe("orders-eu", "audit", false);
+        Reply preview = OPERATOR.submit(press("Pause mail on orders-eu"), REASON);
+        assertThat(preview.text()).contains("wait too: audit");
+        OPERATOR.submit(preview, REASON);
+        Supplier<List<String>> buttons =
+                () -> OPERATOR.get("").html().select("a[aria-label^=Resume]").eachAttr("aria-label");
+
+        assertThat(buttons.get()).containsExactly("Resume mail on orders-eu");
+        TABLES.sql("UPDATE outbox_channel SET paused_since = NOW() WHERE channel = 'orders-eu'");
+        assertThat(buttons.get()).containsExactly("Resume orders-eu", "Resume mail on orders-eu");
+    }
+
+    private static Reply press(String label) {
+        return OPERATOR.get(OPERATOR.get("")
+                .html()
+                .expectFirst("a[aria-label='" + label + "']")
+                .attr("href"));
+    }
+
+    private static List<String> paused() {
+        return TABLES.sql("SELECT consumer FROM outbox_subscription WHERE paused_since IS NOT NULL");
+    }
+
+    @Test
     void aPageWorksWithoutTheCounts() {
         TABLES.sql("ALTER TABLE outbox_blocked RENAME TO moved");
         try {

@@ -60,11 +60,7 @@ class ReloadTest extends EmbeddedConsole {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REVEAL")
     void noActionRunsTwice(Action action) {
-        if (action == Action.RESUME) {
-            TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
-        } else if (action == Action.REPROCESS) {
-            TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
-        }
+        makePossible(action);
         // An erasure redacts this reason, which contains the aggregate's ID.
         Map<String, String> fields =
                 action == Action.ERASE ? Map.of("reason", Tables.MARKUP, "includeUnpublished", "true") : REASON;

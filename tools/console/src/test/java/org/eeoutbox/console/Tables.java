@@ -37,7 +37,7 @@ final class Tables {
     }
 
     void reset() {
-        Route.names("event waiting quarantine published blocked audit channel shard inbox consumer")
+        Route.names("event waiting quarantine published blocked audit channel shard inbox consumer subscription")
                 .forEach(table -> sql("DELETE FROM outbox_" + table));
         sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", MARKUP);
         sql("INSERT INTO outbox_shard (channel, shard) VALUES (?, 0)", MARKUP);
@@ -66,6 +66,15 @@ final class Tables {
                 "INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at) VALUES (?, ?, TRUE, NOW())",
                 channel,
                 consumer);
+    }
+
+    /** Registers a running consumer of a local channel, so that it can be paused. */
+    void subscribe(String channel, String consumer, boolean parks) {
+        sql(
+                "INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at) VALUES (?, ?, TRUE, ?, NOW())",
+                channel,
+                consumer,
+                parks);
     }
 
     /** Turns the blocked aggregate's events into parked ones. */

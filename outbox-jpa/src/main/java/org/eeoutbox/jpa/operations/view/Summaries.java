@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
@@ -45,16 +48,25 @@ public final class Summaries {
                         + sql.syntax().limit(MAX_CAUSES));
     }
 
+    /** Only the default store has subscriptions, and nodes of release 5 report none. */
     public static Map<String, List<String>> consumersByChannel(Operator operator) {
         return Lookup.run(operator, "list the registered consumers", lookup -> {
-            Map<String, List<String>> names = new TreeMap<>();
+            Map<String, Set<String>> names = new TreeMap<>();
+            for (SubscriptionTable.Row row : lookup.session().subscriptions()) {
+                if (row.running()) {
+                    names.computeIfAbsent(row.subscription().channel(), channel -> new TreeSet<>())
+                            .add(row.subscription().consumer());
+                }
+            }
             if (lookup.session().hasVersion(ConsumerTable.SCHEMA_VERSION)) {
                 for (ServedConsumer each : lookup.read("outbox_consumer", () -> ConsumerTable.running(lookup.sql()))) {
-                    names.computeIfAbsent(each.channel(), channel -> new ArrayList<>())
+                    names.computeIfAbsent(each.channel(), channel -> new TreeSet<>())
                             .add(each.name());
                 }
             }
-            return names;
+            Map<String, List<String>> lists = new TreeMap<>();
+            names.forEach((channel, consumers) -> lists.put(channel, List.copyOf(consumers)));
+            return lists;
         });
     }
 
