@@ -28,7 +28,6 @@ final class Cluster {
     private final List<Node> stopped = new ArrayList<>();
     private final Map<Consumer, Step> deployed = new EnumMap<>(Consumer.class);
     private final List<Step> outages = new ArrayList<>();
-    private final boolean hasRelays;
     private int starts;
     private int polls;
 
@@ -41,7 +40,6 @@ final class Cluster {
                 settings.topology() == Topology.SHARED
                         ? EnumSet.of(Consumer.REFUNDS)
                         : EnumSet.copyOf(settings.consumers()));
-        hasRelays = !channels().isEmpty();
     }
 
     void start() {
@@ -81,10 +79,19 @@ final class Cluster {
 
     /** Lets one node poll, another one each time, and waits a moment. */
     void poll() {
-        if (hasRelays) {
-            running.get(++polls % SIZE).poll();
-        }
+        running.get(++polls % SIZE).poll();
         LockSupport.parkNanos(POLL_NANOS);
+    }
+
+    /** Returns whether all nodes with a consumer have come to see it as paused, or as not paused. The limit only shapes the history. */
+    boolean awaitPause(Consumer consumer, boolean paused) {
+        for (int left = 50; left > 0; left--) {
+            if (running.stream().allMatch(node -> node.isPaused(consumer).orElse(paused) == paused)) {
+                return true;
+            }
+            poll();
+        }
+        return false;
     }
 
     /** A node that crashes loses its database and the broker first. */

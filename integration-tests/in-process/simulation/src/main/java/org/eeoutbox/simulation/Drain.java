@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Oracle;
 import org.eeoutbox.simulation.oracle.Row;
 import org.eeoutbox.simulation.oracle.Step;
@@ -44,6 +45,13 @@ final class Drain {
     }
 
     Optional<Violation> run() {
+        for (Consumer consumer : cluster.consumers()) {
+            while (!cluster.awaitPause(consumer, false)) {
+                if (deadline - System.nanoTime() < 0) {
+                    return Optional.of(stuck(List.of(), "A node has not resumed " + consumer + ". "));
+                }
+            }
+        }
         Progress last = new Progress(Set.of(), -1);
         int fruitless = 0;
         while (true) {

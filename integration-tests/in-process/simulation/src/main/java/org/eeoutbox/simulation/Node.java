@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.SendResult;
@@ -131,6 +132,14 @@ final class Node {
             polls.drainPermits();
             requireNonNull(running).tick();
         }
+    }
+
+    /** As this node has last read it; empty if it does not have the consumer. */
+    Optional<Boolean> isPaused(Consumer consumer) {
+        DeliveryEngine engine = requireNonNull(running).delivery().orElseThrow();
+        return Optional.of(Beans.nameOf(consumer))
+                .filter(engine.consumers().getOrDefault(Settings.CHANNEL, List.of())::contains)
+                .map(own -> engine.pauses().isPaused(Settings.CHANNEL, own));
     }
 
     /** Whether this node has sent a row and awaits the result. */

@@ -1,11 +1,14 @@
 package org.eeoutbox.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -39,6 +42,7 @@ final class Operator {
     private final World world;
     private final OutboxOperations operations;
     private final List<String> paused = new ArrayList<>();
+    private final Map<Consumer, Step> pausedConsumers = new EnumMap<>(Consumer.class);
 
     Operator(World world) {
         this.world = world;
@@ -141,7 +145,34 @@ final class Operator {
         }
     }
 
+    /** A node may still hold an earlier pause that it is about to drop, so it has to show that it calls the consumer first. */
+    void pauseOrResume(Consumer consumer, Cluster cluster) {
+        String name = Beans.nameOf(consumer);
+        if (pausedConsumers.containsKey(consumer)) {
+            resume(consumer);
+        } else if (cluster.awaitPause(consumer, false)) {
+            Step paused = world.history().step(Kind.CONSUMER_PAUSED).consumer(consumer);
+            pausedConsumers.put(consumer, paused);
+            perform(
+                    world.history().step(Kind.PAUSE).consumer(consumer),
+                    () -> operations.pauseConsumer(Settings.CHANNEL, name, WHY).done());
+            if (cluster.awaitPause(consumer, true)) {
+                paused.begin();
+            }
+        }
+    }
+
+    private void resume(Consumer consumer) {
+        requireNonNull(pausedConsumers.remove(consumer)).end(Step.Result.OK);
+        perform(
+                world.history().step(Kind.RESUME).consumer(consumer),
+                () -> operations
+                        .resumeConsumer(Settings.CHANNEL, Beans.nameOf(consumer), WHY)
+                        .done());
+    }
+
     void resumeAll() {
+        List.copyOf(pausedConsumers.keySet()).forEach(this::resume);
         List.copyOf(paused).forEach(this::pauseOrResume);
     }
 

@@ -103,6 +103,10 @@ final class Run {
         if (!cluster.channels().isEmpty()) {
             chooseOperations();
         }
+        always(
+                new Dice(world.seed(), "pauses").chance(0.3) ? 3 : 0,
+                dice -> dice.among(List.copyOf(cluster.consumers()))
+                        .ifPresent(consumer -> operator.pauseOrResume(consumer, cluster)));
     }
 
     private void chooseOperations() {

@@ -47,7 +47,8 @@ final class Tables {
             "audit",
             "inbox",
             "inbox_sequence",
-            "consumer");
+            "consumer",
+            "subscription");
 
     private interface Mapper<T> {
         T map(ResultSet row) throws SQLException;

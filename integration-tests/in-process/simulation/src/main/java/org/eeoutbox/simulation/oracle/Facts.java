@@ -98,6 +98,10 @@ record Facts(Rules rules, History history, List<Effect> effects, List<Effect> st
         return history.has(step -> step.kind == Kind.DEPLOYED && step.consumer == consumer && step.covers(produced));
     }
 
+    boolean wasProducedDuring(Step step, Event event) {
+        return step.covers(first(Kind.PRODUCE, event));
+    }
+
     /** For the inbox, a tenant's events with one id are one. */
     OptionalLong firstEffect(Consumer consumer, Event event) {
         return effects.stream()

@@ -41,6 +41,7 @@ public final class Oracle {
                         new Partitions(facts).violations(),
                         interruptedCommits(invocations),
                         wrongTenants(),
+                        callsDuringPauses(),
                         new Requests(facts).violations(rows))
                 .flatMap(each -> each)
                 .toList();
@@ -69,6 +70,19 @@ public final class Oracle {
                         10,
                         call.aggregate,
                         call.consumer + " was called with " + call.event + " as '" + call.tenant + "'."));
+    }
+
+    /** A call or a batch may be under way when a node learns of a pause, but not with an event that is produced afterwards. */
+    private Stream<Violation> callsDuringPauses() {
+        return facts.history().where(step -> step.kind == Kind.CONSUMER_PAUSED).stream()
+                .flatMap(pause -> facts
+                        .history()
+                        .where(call ->
+                                call.kind == Kind.INVOKE && call.consumer == pause.consumer && pause.covers(call.start))
+                        .stream()
+                        .filter(call -> facts.wasProducedDuring(pause, requireNonNull(call.event))))
+                .map(call -> new Violation(
+                        12, call.aggregate, call.consumer + " was paused, but was called with " + call.event + "."));
     }
 
     private Stream<Violation> losses(List<Row> rows) {

@@ -36,6 +36,12 @@ final class Outcomes {
         addIf(
                 history.has(step -> step.kind == Kind.REPROCESS && step.result == Result.FAILED),
                 Outcome.REPROCESS_REFUSED);
+        addIf(
+                history.where(step -> step.kind == Kind.CONSUMER_PAUSED).stream()
+                        .anyMatch(pause -> facts.effects().stream()
+                                .anyMatch(effect -> effect.consumer() == pause.consumer
+                                        && facts.wasProducedDuring(pause, effect.event()))),
+                Outcome.PROCESSED_AFTER_PAUSE);
         return reached;
     }
 

@@ -53,6 +53,8 @@ public final class Step {
         REPROCESS,
         PAUSE,
         RESUME,
+        /** From when every node knows that a consumer is paused, until an operator is about to resume it. */
+        CONSUMER_PAUSED,
         /** A node's life. */
         NODE,
         OUTAGE,
@@ -261,7 +263,10 @@ public final class Step {
     public String toString() {
         String whose = consumer == null
                 ? ""
-                : (kind == Kind.CALL || kind == Kind.INVOKE || kind == Kind.DEPLOYED ? "" : "@") + consumer;
+                : (kind == Kind.CALL || kind == Kind.INVOKE || kind == Kind.DEPLOYED || kind == Kind.CONSUMER_PAUSED
+                                ? ""
+                                : "@")
+                        + consumer;
         String text = Stream.of(
                         node,
                         kind == Kind.NOTE ? "" : kind.name().toLowerCase(Locale.ROOT),
