@@ -52,6 +52,11 @@ final class Node implements AutoCloseable {
         return container.select(type).stream();
     }
 
+    /** Makes the node read its consumer's {@link Pause}. */
+    void heartbeat() {
+        node.tick();
+    }
+
     List<StalledConsumer> stalls() {
         return node.status().consumers().blocked();
     }

@@ -16,4 +16,9 @@ class NodesOverJmsIT extends ArtemisNodes {
                 "destination",
                 destination);
     }
+
+    @Override
+    void outlastTimeouts() {
+        awaitDisconnected();
+    }
 }

@@ -1,5 +1,7 @@
 package org.eeoutbox.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -25,6 +27,8 @@ class NodesOverRabbitIT extends TwoNodes {
     @BeforeAll
     static void startBroker() throws Exception {
         broker = RabbitMqBroker.startIn(null);
+        // Otherwise it checks consumers' timeouts once a minute.
+        broker.control("eval", "application:set_env(rabbit, channel_tick_interval, 500).");
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUri(broker.uri());
         connection = factory.newConnection();
@@ -51,6 +55,28 @@ class NodesOverRabbitIT extends TwoNodes {
                 "amq.default",
                 "queue.name",
                 destination);
+    }
+
+    /**
+     * Gives the queue a short timeout and a low delivery limit. Another queue under the same policy has a consumer that never acks, and
+     * shows when a held message is lost.
+     */
+    @Override
+    void outlastTimeouts() throws Exception {
+        awaitDisconnected();
+        String control = destination + "-held";
+        channel.queueDeclare(control, true, false, false, Map.of("x-queue-type", "quorum"));
+        broker.control(
+                "set_policy", destination, "^" + destination, "{\"consumer-timeout\":1000,\"delivery-limit\":3}");
+        channel.basicPublish("", control, null, new byte[1]);
+        for (int deliveries = 0; deliveries <= 3; deliveries++) {
+            eventually().until(() -> channel.messageCount(control) == 1);
+            Channel holding = connection.createChannel();
+            holding.basicConsume(control, false, (tag, message) -> {}, tag -> {});
+            eventually().until(() -> !holding.isOpen());
+        }
+        assertThat(channel.messageCount(control)).isZero();
+        assertThat(channel.consumerCount(destination)).isZero();
     }
 
     /** The broker's consumer count leaves out the one that waits. */

@@ -15,11 +15,13 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.internal.connector.IncomingChannels;
 import org.eeoutbox.nodes.Node.Step;
 import org.eeoutbox.testing.internal.RelayContainer;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +71,7 @@ abstract class TwoNodes {
     void stopNodes() {
         nodes.forEach(Node::close);
         RelayContainer.releaseConfig();
+        Pause.isSet = false;
     }
 
     @ParameterizedTest
@@ -129,6 +132,44 @@ abstract class TwoNodes {
         assertInOrder(List.of("a"));
     }
 
+    /** The pause begins while a message is retried, so the nodes hold messages, and it lasts over a restart. */
+    @Test
+    void aPausedConsumerLosesNothingAndGoesOnInOrder() throws Exception {
+        AtomicBoolean down = new AtomicBoolean(true);
+        BiConsumer<Node, Step> work = (node, step) -> failIf(down.get() && step.equals(THIRD));
+        startNodes(false, work);
+        publishSteps(AGGREGATES);
+        eventually().until(() -> failures.get() > 0);
+
+        Pause.isSet = true;
+        nodes.forEach(Node::heartbeat);
+        nodes.remove(1).close();
+        nodes.add(newNode(false, work));
+        publishSteps(List.of("later"));
+        outlastTimeouts();
+        down.set(false);
+        assertThat(numbers("later")).isEmpty();
+
+        Pause.isSet = false;
+        nodes.forEach(Node::heartbeat);
+        assertInOrder(List.of("a", "b", "c", "later"));
+    }
+
+    /** Returns once the broker has had the time to drop whatever paused nodes hold, if it ever does that. */
+    void outlastTimeouts() throws Exception {}
+
+    /** Nodes without a connection hold no message that could time out. They stay ready. */
+    final void awaitDisconnected() {
+        eventually()
+                .until(() -> nodes.stream()
+                                .flatMap(node -> node.beans(IncomingChannels.class))
+                                .flatMap(connector -> connector.statuses().stream())
+                                .filter(status ->
+                                        status.awaitsTopic() && status.detail().contains("paused"))
+                                .count()
+                        == nodes.size());
+    }
+
     private static void hang() {
         try {
             new CountDownLatch(1).await();
@@ -143,13 +184,21 @@ abstract class TwoNodes {
         }
         createDestination().forEach((name, value) -> settings.put(INCOMING + name, value));
         for (int i = 0; i < 2; i++) {
-            nodes.add(new Node(i == 0, settings, (node, step) -> {
-                working.add(node);
-                work.accept(node, step);
-                effects.addIfAbsent(step);
-            }));
+            nodes.add(newNode(i == 0, work));
         }
         awaitSubscriptions();
+    }
+
+    private Node newNode(boolean first, BiConsumer<Node, Step> work) {
+        return new Node(
+                first,
+                settings,
+                (node, step) -> {
+                    working.add(node);
+                    work.accept(node, step);
+                    effects.addIfAbsent(step);
+                },
+                Pause.class);
     }
 
     private void failIf(boolean condition) {
