@@ -7,15 +7,15 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Collects the outbox's log until it is closed. */
-final class KitLog extends Handler implements AutoCloseable {
+public final class KitLog extends Handler implements AutoCloseable {
     private final Logger logger = Logger.getLogger("org.eeoutbox");
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
-    KitLog() {
+    public KitLog() {
         logger.addHandler(this);
     }
 
-    List<String> lines(String id) {
+    public List<String> lines(String id) {
         return lines.stream().filter(line -> line.startsWith(id)).toList();
     }
 

@@ -1,0 +1,86 @@
+package org.eeoutbox.testing.internal;
+
+import java.lang.System.Logger.Level;
+import java.lang.reflect.AnnotatedElement;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.spi.EventClasses;
+import org.junit.platform.commons.JUnitException;
+import org.junit.platform.engine.discovery.ClassSelector;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+
+/**
+ * Warns of tests that no engine runs. Since the kit brings Jupiter, Surefire 3.5 and earlier switch to the JUnit Platform, and
+ * silently skip the tests of other frameworks. The kit cannot bring the vintage engine: that fails the whole build beside
+ * JUnit 6, and beside a junit:junit older than 4.12.
+ */
+public final class MissingEngines implements LauncherDiscoveryListener {
+
+    /** The markers are the superclass or the annotations by which the framework knows a test. */
+    private record Framework(String name, List<String> markers, String engine, String dependency) {}
+
+    private static final List<Framework> FRAMEWORKS = List.of(
+            new Framework(
+                    "JUnit 4",
+                    List.of("junit.framework.TestCase", "org.junit.Test", "org.junit.runner.RunWith"),
+                    "org.junit.vintage.engine.VintageTestEngine",
+                    "org.junit.vintage:junit-vintage-engine, in the version of junit-jupiter,"),
+            new Framework(
+                    "TestNG",
+                    List.of("org.testng.annotations.Test"),
+                    "org.junit.support.testng.engine.TestNGTestEngine",
+                    "org.junit.support:testng-engine, with an import of junit-bom,"));
+
+    /** Static, since a launcher may create a listener for each test class. */
+    static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        for (Framework framework : FRAMEWORKS) {
+            if (isPresent(framework.markers().get(0)) && !isPresent(framework.engine())) {
+                request.getSelectorsByType(ClassSelector.class).stream()
+                        .filter(selector -> isTestOf(framework, selector))
+                        .findFirst()
+                        .ifPresent(selector -> report(framework, selector.getClassName()));
+            }
+        }
+    }
+
+    private static void report(Framework framework, String test) {
+        if (REPORTED.add(framework.name())) {
+            Log.named("org.eeoutbox.testing")
+                    .log(
+                            Level.WARNING,
+                            "OUTBOX-603 The {0} tests, such as {1}, do not run: outbox-testing brings the JUnit Platform,"
+                                    + " which has no engine for them. Add {2} as a test dependency.",
+                            framework.name(),
+                            test,
+                            framework.dependency());
+        }
+    }
+
+    private static boolean isPresent(String className) {
+        return Thread.currentThread().getContextClassLoader().getResource(className.replace('.', '/') + ".class")
+                != null;
+    }
+
+    private static boolean isTestOf(Framework framework, ClassSelector selector) {
+        try {
+            Class<?> test = selector.getJavaClass();
+            return Stream.concat(
+                            EventClasses.hierarchy(test).stream().map(Class::getName),
+                            Stream.<AnnotatedElement>concat(Stream.of(test), Stream.of(test.getMethods()))
+                                    .flatMap(element -> Stream.of(element.getAnnotations()))
+                                    .map(annotation ->
+                                            annotation.annotationType().getName()))
+                    .anyMatch(framework.markers()::contains);
+        } catch (JUnitException | LinkageError e) {
+            // A class that cannot be loaded is for the engines to report.
+            return false;
+        }
+    }
+}
