@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import jakarta.json.Json;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 import java.io.ByteArrayInputStream;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +28,7 @@ import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.MappedEvent;
+import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Upcaster;
 import org.eeoutbox.testing.junit.Contract.Consumer;
 import org.eeoutbox.testing.junit.Contract.Event;
@@ -48,6 +49,7 @@ final class ApplicationContract {
     private final List<Reader> readers = new ArrayList<>();
     private final Set<Class<?>> known = new HashSet<>();
     private final Set<String> withoutSample = new TreeSet<>();
+    private final Map<List<Object>, PayloadSerializer> serializers = new HashMap<>();
     private final Contract contract;
 
     /** The channels are those of the application's relay. */
@@ -56,8 +58,10 @@ final class ApplicationContract {
         this.registry = codec.registry();
         this.samples = samples;
         this.contract = new Contract(
+                Contract.REVISION,
                 published(channels),
                 consumers(),
+                new ParkingChannels(codec.config()).of(registry.channels()),
                 registry.declarations().groups(),
                 new Destinations(codec.config())
                         .of(channels, registry.declarations().facts().channels()));
@@ -211,13 +215,14 @@ final class ApplicationContract {
 
     /** Empty for a tombstone. */
     private Optional<JsonValue> write(String channel, Object event) {
-        return Optional.ofNullable(codec.serializer(channel, classOf(event)).serialize(event))
-                .map(ApplicationContract::parse);
+        PayloadSerializer serializer = serializers.computeIfAbsent(
+                List.of(channel, classOf(event)), any -> codec.serializer(channel, classOf(event)));
+        return Optional.ofNullable(serializer.serialize(event)).map(ApplicationContract::parse);
     }
 
     private static JsonValue parse(byte[] payload) {
         try (JsonReader reader =
-                Json.createReaderFactory(null).createReader(new ByteArrayInputStream(payload), UTF_8)) {
+                JsonFields.PROVIDER.createReaderFactory(null).createReader(new ByteArrayInputStream(payload), UTF_8)) {
             return reader.readValue();
         }
     }

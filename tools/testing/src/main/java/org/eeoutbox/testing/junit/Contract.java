@@ -8,14 +8,20 @@ import java.util.Set;
 /**
  * What stored and in-flight events rely on: either as the application is now, or as its file has recorded it.
  *
+ * @param revision 1 for a file of release 5, whose check found less
+ * @param parking see {@link ParkingChannels}
  * @param groups by channel
  * @param destinations see {@link Destinations}
  */
 record Contract(
+        int revision,
         List<Published> published,
         List<Consumer> consumers,
+        Map<String, Boolean> parking,
         Map<String, Set<String>> groups,
         Map<String, Set<String>> destinations) {
+
+    static final int REVISION = 2;
 
     /** The type of a consumer that takes every event of its channel. */
     static final String ANY_TYPE = "*";
@@ -30,7 +36,7 @@ record Contract(
      * @param version 0 for a consumer that reads every version as it is
      * @param format {@link #JSON}, or else a content type
      * @param samples payloads; none unless they are JSON and the class is the application's
-     * @param values by field, what other events of the class may have: an enum's constants, or the most demanding numbers
+     * @param values by field, what other events of the class may have: an enum's constants, or the most demanding values
      */
     record Event(
             String type,

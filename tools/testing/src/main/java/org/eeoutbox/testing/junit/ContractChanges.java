@@ -1,7 +1,6 @@
 package org.eeoutbox.testing.junit;
 
 import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,6 +25,7 @@ final class ContractChanges {
     private final ApplicationContract application;
     private final Contract current;
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     /** Its own consumers would only repeat what is wrong with a published event. */
     private final Set<Event> reported = new HashSet<>();
@@ -42,6 +42,7 @@ final class ContractChanges {
         recorded.published().forEach(this::aggregate);
         problems.addAll(Destinations.problems(recorded.destinations(), current.destinations()));
         recorded.consumers().forEach(this::consumer);
+        problems.addAll(ParkingChannels.problems(recorded.parking(), current));
         recorded.groups().forEach(this::group);
         current.published().forEach(this::newVersion);
     }
@@ -49,6 +50,11 @@ final class ContractChanges {
     /** Each with its effect and what to do. */
     List<String> problems() {
         return List.copyOf(problems);
+    }
+
+    /** The problems that release 5 did not find, if it wrote the file. They must not break a build that passed. */
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** The current contract, and the earlier versions that its consumers can still read, which keep their upcasters tested. */
@@ -59,7 +65,13 @@ final class ContractChanges {
                         now.channel(),
                         Stream.concat(now.reads().stream(), olderVersions(now)).toList()))
                 .toList();
-        return new Contract(current.published(), consumers, current.groups(), current.destinations());
+        return new Contract(
+                current.revision(),
+                current.published(),
+                consumers,
+                current.parking(),
+                current.groups(),
+                current.destinations());
     }
 
     private Stream<Event> olderVersions(Consumer now) {
@@ -82,7 +94,9 @@ final class ContractChanges {
 
     /** Whether the application has something that the file lacks, and so does not protect. */
     boolean hasAdditions() {
-        return !recorded.groups().keySet().containsAll(current.groups().keySet())
+        return recorded.revision() < current.revision()
+                || !recorded.parking().equals(current.parking())
+                || !recorded.groups().keySet().containsAll(current.groups().keySet())
                 || !recorded.destinations().equals(current.destinations())
                 || current.published().stream()
                         .anyMatch(now ->
@@ -193,10 +207,12 @@ final class ContractChanges {
                             ? " is gone, or null in the sample"
                             : " is gone and " + quoted(added) + " is new"));
         }
-        now.values()
-                .forEach((path, constants) -> before.values(path).stream()
-                        .filter(each -> each instanceof JsonString && !constants.contains(each))
-                        .forEach(each -> changes.add("the constant " + each + " of '" + path + "' is gone")));
+        for (String path : now.values().keySet()) {
+            List<JsonValue> constants = ValueProbe.constants(now, path);
+            ValueProbe.constants(before, path).stream()
+                    .filter(each -> !constants.isEmpty() && !constants.contains(each))
+                    .forEach(each -> changes.add("the constant " + each + " of '" + path + "' is gone"));
+        }
         return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("In " + versionOf(before) + ", " + String.join(", and ", changes)
@@ -219,7 +235,44 @@ final class ContractChanges {
         }
         before.reads().stream()
                 .filter(event -> !reported.contains(event))
-                .forEach(event -> read(before, event).ifPresent(problems::add));
+                .forEach(event -> read(before, event).ifPresentOrElse(problems::add, () -> newest(before, event)));
+    }
+
+    /** Older versions are left out: fields may have been added since, and a rewrite has accepted what this finds. */
+    private void newest(Consumer consumer, Event event) {
+        if (consumer.reads().stream().anyMatch(each -> each.isSameType(event) && each.version() > event.version())) {
+            return;
+        }
+        unlessOneFits(application.readers(consumer, event).stream()
+                        .flatMap(reader -> versions(event, reader.event())
+                                .filter(each -> read(reader, each).isEmpty())
+                                .map(each -> incomplete(reader, each))))
+                .map(problem -> "The " + consumer.description() + " " + problem)
+                .ifPresent((recorded.revision() < current.revision() ? warnings : problems)::add);
+    }
+
+    private Optional<String> incomplete(Reader reader, Event event) {
+        ValueProbe probe = new ValueProbe(application, reader);
+        List<String> unset = upcasts(reader, event) ? probe.unset(event) : List.of();
+        return unset.isEmpty()
+                ? probe.lostFromSamples(event).map(lost -> rejected(reader, event, lost))
+                : Optional.of("would get no value for " + quoted(unset) + " in " + versionOf(event)
+                        + ". Set each in the" + " Upcaster from version " + event.version()
+                        + ", with addNull if old events have none.");
+    }
+
+    private static boolean upcasts(Reader reader, Event event) {
+        return event.version() != 0 && reader.event().version() > event.version();
+    }
+
+    private static String fix(Reader reader, Event event) {
+        return upcasts(reader, event)
+                ? "Correct the Upcaster from version " + event.version() + "."
+                : raiseVersion(reader.event());
+    }
+
+    private static String rejected(Reader reader, Event event, String lost) {
+        return "would reject or misread " + versionOf(event) + ": " + lost + ". " + fix(reader, event);
     }
 
     private Optional<String> read(Consumer consumer, Event event) {
@@ -238,9 +291,7 @@ final class ContractChanges {
         if (!event.format().equals(reader.event().format()) && !event.samples().isEmpty()) {
             return Optional.of("has changed its format. " + changedFormat(event, reader.event()));
         }
-        boolean upcasts = event.version() != 0 && reader.event().version() > event.version();
-        String fix =
-                upcasts ? "Correct the Upcaster from version " + event.version() + "." : raiseVersion(reader.event());
+        String fix = fix(reader, event);
         if (reader.event().version() != 0 && reader.event().version() < event.version()) {
             return Optional.of("reads only up to version " + reader.event().version() + ", and would fail on "
                     + versionOf(event) + ". Raise the version of its class.");
@@ -258,14 +309,13 @@ final class ContractChanges {
                 return Optional.of(
                         "cannot read the recorded sample of " + versionOf(event) + ". " + fix + " Cause: " + e);
             }
-            Optional<String> misread = misread(reading, reader, upcasts ? Optional.empty() : Optional.of(event));
+            Optional<String> misread =
+                    misread(reading, reader, upcasts(reader, event) ? Optional.empty() : Optional.of(event));
             if (misread.isPresent()) {
                 return Optional.of("would misread " + versionOf(event) + ": " + misread.get() + ". " + fix);
             }
         }
-        return new ValueProbe(application, reader)
-                .lost(event)
-                .map(lost -> "would reject or misread " + versionOf(event) + ": " + lost + ". " + fix);
+        return new ValueProbe(application, reader).lost(event).map(lost -> rejected(reader, event, lost));
     }
 
     /** A class may leave fields out, and may have new ones, but both at once look like a rename. */

@@ -18,7 +18,8 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
 
     private static final String SWITCH = "run this test with -D" + UPDATE;
     private static final System.Logger LOG = Log.named("org.eeoutbox.testing");
-    private static final Contract NONE = new Contract(List.of(), List.of(), Map.of(), Map.of());
+    private static final Contract NONE =
+            new Contract(Contract.REVISION, List.of(), List.of(), Map.of(), Map.of(), Map.of());
 
     void run() {
         String value = System.getProperty(UPDATE, "false").strip();
@@ -44,7 +45,7 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
             throw new AssertionError("The contract " + path.toAbsolutePath() + " does not exist. To create it, "
                     + SWITCH + ", and commit the file.");
         }
-        ContractChanges changes = new ContractChanges(recorded(), application);
+        ContractChanges changes = changesSince(recorded());
         if (!changes.problems().isEmpty()) {
             throw new AssertionError("The application breaks its contract, " + path + ":\n"
                     + changes.problems().stream()
@@ -63,10 +64,21 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
     }
 
     private void rewrite() {
-        ContractChanges changes = new ContractChanges(Files.exists(path) ? recorded() : NONE, application);
+        ContractChanges changes = changesSince(Files.exists(path) ? recorded() : NONE);
         new ContractFile(path).write(changes.updated());
         changes.problems()
                 .forEach(problem -> LOG.log(Level.WARNING, "OUTBOX-357 Accepted an incompatible change: {0}", problem));
+    }
+
+    private ContractChanges changesSince(Contract recorded) {
+        ContractChanges changes = new ContractChanges(recorded, application);
+        changes.warnings()
+                .forEach(warning -> LOG.log(
+                        Level.WARNING,
+                        "OUTBOX-604 This change passes only because an earlier release wrote {0}: {1}",
+                        path,
+                        warning));
+        return changes;
     }
 
     /** A rewrite does not replace a damaged file either, which may have the only samples of earlier versions. */

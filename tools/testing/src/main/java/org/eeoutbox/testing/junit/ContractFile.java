@@ -57,7 +57,17 @@ record ContractFile(Path path) {
                                     .map(read -> event(read, published))
                                     .toList()))
                     .toList();
-            return new Contract(published, consumers, names(json, "groups"), names(json, "destinations"));
+            Map<String, Boolean> parking = new TreeMap<>();
+            JsonObject channels =
+                    json.getOrDefault("parking", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
+            channels.keySet().forEach(key -> parking.put(key, channels.getBoolean(key)));
+            return new Contract(
+                    json.getInt("revision", 1),
+                    published,
+                    consumers,
+                    parking,
+                    names(json, "groups"),
+                    names(json, "destinations"));
         } catch (ClassCastException e) {
             throw new JsonException("A value has the wrong JSON type.", e);
         } catch (IOException e) {
@@ -126,12 +136,16 @@ record ContractFile(Path path) {
         contract.consumers().stream()
                 .sorted(Comparator.comparing(Consumer::channel).thenComparing(Consumer::name))
                 .forEach(each -> consumers.add(json(each, sorted)));
+        JsonObjectBuilder parking = Json.createObjectBuilder();
+        contract.parking().forEach(parking::add);
         StringWriter text = new StringWriter();
         try (JsonWriter writer = Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true))
                 .createWriter(text)) {
             writer.write(Json.createObjectBuilder()
+                    .add("revision", contract.revision())
                     .add("published", published)
                     .add("consumers", consumers)
+                    .add("parking", parking)
                     .add("groups", json(contract.groups()))
                     .add("destinations", json(contract.destinations()))
                     .build());

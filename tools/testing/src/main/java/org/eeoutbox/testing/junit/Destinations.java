@@ -60,7 +60,7 @@ record Destinations(Config config) {
         return profiles;
     }
 
-    private static String profileOf(String key) {
+    static String profileOf(String key) {
         return key.startsWith("%") ? key.substring(0, key.indexOf('.') + 1) : NO_PROFILE;
     }
 

@@ -1,6 +1,5 @@
 package org.eeoutbox.testing.junit;
 
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonNumber;
@@ -8,6 +7,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +15,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The fields of some payloads, by paths such as {@code lines[].price}. A null counts as absent. Immutable. */
 final class JsonFields {
 
     private record Field(String parent, Set<String> kinds, Set<Object> values) {}
 
+    /** Each call of {@code Json} would search the class path for it. */
+    static final JsonProvider PROVIDER = JsonProvider.provider();
+
+    static final String NUMBER = "a number";
+    static final String STRING = "a string";
+    static final String BOOLEAN = "a boolean";
+    static final String ARRAY = "an array";
+
+    /** Follows the path of an object to mean its keys, as in {@code prices{}}. */
+    static final String KEYS = "{}";
+
+    /** Stands for an array that has an element twice. */
+    static final JsonValue EQUAL_ELEMENTS = PROVIDER.createValue("equal elements");
+
     private static final String ROOT = "";
-    private static final String NUMBER = "a number";
 
     private final Map<String, Field> fields = new TreeMap<>();
+
+    /** What is no field's value, and so is not compared between payloads: keys, nulls and equal elements. */
+    private final Map<String, Set<JsonValue>> traits = new TreeMap<>();
 
     JsonFields(List<JsonValue> payloads) {
         payloads.forEach(payload -> add(ROOT, ROOT, payload));
@@ -32,22 +49,33 @@ final class JsonFields {
 
     private void add(String parent, String path, JsonValue json) {
         if (json.equals(JsonValue.NULL)) {
+            traits(path).add(json);
             return;
         }
         Field field = fields.computeIfAbsent(path, any -> new Field(parent, new TreeSet<>(), new HashSet<>()));
         if (json instanceof JsonObject object) {
             field.kinds.add("an object");
-            object.forEach((name, value) -> add(path, child(path, name), value));
+            object.forEach((name, value) -> {
+                traits(path + KEYS).add(PROVIDER.createValue(name));
+                add(path, child(path, name), value);
+            });
         } else if (json instanceof JsonArray array) {
-            field.kinds.add("an array");
+            field.kinds.add(ARRAY);
+            if (Set.copyOf(array).size() < array.size()) {
+                traits(path).add(EQUAL_ELEMENTS);
+            }
             array.forEach(element -> add(path, path + "[]", element));
         } else if (json instanceof JsonNumber) {
             field.kinds.add(NUMBER);
             field.values.add(comparable(json));
         } else {
-            field.kinds.add(json instanceof JsonString ? "a string" : "a boolean");
+            field.kinds.add(json instanceof JsonString ? STRING : BOOLEAN);
             field.values.add(json);
         }
+    }
+
+    private Set<JsonValue> traits(String path) {
+        return traits.computeIfAbsent(path, any -> new HashSet<>());
     }
 
     private static String child(String path, String name) {
@@ -58,19 +86,27 @@ final class JsonFields {
         return value instanceof JsonNumber number ? number.bigDecimalValue().stripTrailingZeros() : value;
     }
 
-    /** The payload with another value in one field. It is unchanged if it lacks the field. */
+    /** The payload with another value in one field, one more key, or an element twice. It is unchanged if it lacks the field. */
     static JsonValue replace(JsonValue payload, String field, JsonValue value) {
         return replace(ROOT, payload, field, value);
     }
 
     private static JsonValue replace(String path, JsonValue json, String field, JsonValue value) {
-        if (json instanceof JsonObject object) {
-            JsonObjectBuilder copy = Json.createObjectBuilder();
+        if (path.equals(field) && value.equals(JsonValue.NULL)) {
+            return value;
+        } else if (json instanceof JsonObject object) {
+            JsonObjectBuilder copy = PROVIDER.createObjectBuilder();
             object.forEach((name, each) -> copy.add(name, replace(child(path, name), each, field, value)));
+            if (field.equals(path + KEYS) && value instanceof JsonString key) {
+                object.values().stream().limit(1).forEach(first -> copy.add(key.getString(), first));
+            }
             return copy.build();
         } else if (json instanceof JsonArray array) {
-            JsonArrayBuilder copy = Json.createArrayBuilder();
+            JsonArrayBuilder copy = PROVIDER.createArrayBuilder();
             array.forEach(each -> copy.add(replace(path + "[]", each, field, value)));
+            if (path.equals(field) && value.equals(EQUAL_ELEMENTS)) {
+                array.stream().limit(1).forEach(copy::add);
+            }
             return copy.build();
         }
         return path.equals(field) && json.getValueType() == value.getValueType() ? value : json;
@@ -81,16 +117,24 @@ final class JsonFields {
     }
 
     boolean has(String path) {
-        return fields.containsKey(path);
+        return fields.containsKey(path) || (path.endsWith(KEYS) && traits.containsKey(path));
     }
 
-    /** The fields that have this string or number. */
+    /** The fields that have this value, key or trait. */
     List<String> with(JsonValue value) {
-        return paths(field -> field.values.contains(comparable(value)));
+        return Stream.concat(
+                        paths(field -> field.values.contains(comparable(value))).stream(),
+                        traits.keySet().stream().filter(path -> traits(path).contains(value)))
+                .toList();
     }
 
-    List<String> numbers() {
-        return paths(field -> field.kinds.contains(NUMBER));
+    /** A serializer may leave out a null. */
+    boolean holds(String path, JsonValue value) {
+        return value.equals(JsonValue.NULL) ? !has(path) : with(value).contains(path);
+    }
+
+    List<String> ofKind(String kind) {
+        return paths(field -> field.kinds.contains(kind));
     }
 
     private List<String> paths(Predicate<Field> test) {

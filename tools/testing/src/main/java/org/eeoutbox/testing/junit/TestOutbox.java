@@ -311,7 +311,7 @@ public final class TestOutbox {
 
     /**
      * Compares the application with a file in its repository, which records its event types, versions, aggregates,
-     * channels, destinations, JSON fields, consumer names and groups. A change fails if it would lose, reorder, misread or
+     * channels, destinations, JSON fields, consumer names, parking and groups. A change fails if it would lose, reorder, misread or
      * repeat events that are stored or in flight. Additions pass, and so does a new version whose upcaster converts the recorded payloads.
      *
      * <pre>{@code

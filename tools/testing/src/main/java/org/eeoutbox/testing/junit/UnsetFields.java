@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ final class UnsetFields {
     private final Set<String> unset = new TreeSet<>();
     private final Set<String> set = new HashSet<>();
     private final Set<Enum<?>> constants = new LinkedHashSet<>();
+    private final Set<Object> keys = new LinkedHashSet<>();
 
     private UnsetFields() {}
 
@@ -32,11 +34,19 @@ final class UnsetFields {
         return search.unset;
     }
 
-    /** The enum constants that the same search meets in a sample. */
-    static Set<Enum<?>> constantsIn(Object sample) {
+    /** Searches one sample, for the enum constants and map keys that it has. */
+    static UnsetFields in(Object sample) {
         UnsetFields search = new UnsetFields();
         search.visit(sample);
-        return search.constants;
+        return search;
+    }
+
+    Set<Enum<?>> constants() {
+        return constants;
+    }
+
+    Set<Object> keys() {
+        return keys;
     }
 
     /** Returns whether there is a value. */
@@ -46,6 +56,7 @@ final class UnsetFields {
         } else if (value instanceof Optional<?> optional) {
             return visit(optional.orElse(null));
         } else if (value instanceof Map<?, ?> map) {
+            map.keySet().stream().filter(Objects::nonNull).forEach(keys::add);
             return visit(map.values());
         } else if (value instanceof Object[] array) {
             Stream.of(array).forEach(this::visit);

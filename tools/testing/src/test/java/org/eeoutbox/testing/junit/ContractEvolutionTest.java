@@ -30,6 +30,7 @@ class ContractEvolutionTest {
     private static final String BILLS = OUTGOING + "connector=smallrye-kafka";
     private static final String CARTS = INCOMING + "connector=smallrye-kafka";
     private static final Path FILE = Path.of("src/test/resources/bills-contract.json");
+    private static final Path OF_RELEASE_5 = Path.of("../../compatibility/data/b5f81a92/bills-contract.json");
     private static final Object BILL = new Released.Bill("1", "ann", 4200, Released.State.NEW);
     private static final Object CART = new Released.Cart(List.of(new Released.Line(1.5, Released.State.NEW)));
 
@@ -92,11 +93,13 @@ class ContractEvolutionTest {
 
         @Test
         void passesWithTheFileThatRelease5Wrote(TestOutbox outbox) {
-            Path released = Path.of("../../compatibility/data/b5f81a92/bills-contract.json");
-            outbox.assertContract(released, BILL, CART);
+            try (KitLog log = new KitLog()) {
+                outbox.assertContract(OF_RELEASE_5, BILL, CART);
+                assertThat(log.lines("OUTBOX-")).singleElement().asString().startsWith("OUTBOX-355");
+            }
 
             Object withoutCustomer = new Released.Bill("1", null, 4200, Released.State.NEW);
-            assertThatThrownBy(() -> outbox.assertContract(released, withoutCustomer, CART))
+            assertThatThrownBy(() -> outbox.assertContract(OF_RELEASE_5, withoutCustomer, CART))
                     .hasMessageContaining("'customer' is gone");
         }
     }
@@ -314,6 +317,7 @@ class ContractEvolutionTest {
             @Test
             void passes(TestOutbox outbox) {
                 outbox.assertContract(FILE, samples);
+                outbox.assertContract(OF_RELEASE_5, samples);
             }
         }
     }

@@ -71,6 +71,21 @@ class ContractTest {
             }
             """;
 
+    /** The same application, as today's kit records it. */
+    private static final String CURRENT = RELEASED.replace(
+                    "{\n    \"published\"", "{\n    \"revision\": 2,\n    \"published\"")
+            .replace("\"values\": {\n", """
+                    "values": {
+                                    "id": [
+                                        "any text // 100%"
+                                    ],
+                    """)
+            .replace("0.12345678901234567891\n", "0.12345678901234567891,\n                    null\n")
+            .replace("\"groups\": {", "\"parking\": {\n    },\n    \"groups\": {");
+
+    private static final String PARKED = CURRENT.replace("\"parking\": {", "\"parking\": {\"orders\": true");
+    private static final String PARKED_IN_PRODUCTION = PARKED.replace("\"orders\": true", "\"%prod.orders\": true");
+
     private static final String ON_KAFKA =
             RELEASED.replace("\"groups\": {", "\"groups\": {\"orders\": [\"billing.orders\"]");
 
@@ -92,6 +107,10 @@ class ContractTest {
     }
 
     private void update(TestOutbox outbox, Object... samples) {
+        update(outbox, file, samples);
+    }
+
+    static void update(TestOutbox outbox, Path file, Object... samples) {
         System.setProperty("updateOutboxContract", "");
         try {
             outbox.assertContract(file, samples);
@@ -114,7 +133,7 @@ class ContractTest {
             assertThat(file).doesNotExist();
 
             update(outbox, PLACED);
-            assertThat(file).hasContent(RELEASED);
+            assertThat(file).hasContent(CURRENT);
             outbox.assertContract(file, new First.Placed("other", BigDecimal.ONE));
             assertThat(log.lines("OUTBOX-35")).isEmpty();
 
@@ -189,13 +208,14 @@ class ContractTest {
     @OutboxTest(beans = AddedField.class)
     class WithAnAddedField {
         @Test
-        void passesAndNamesWhatIsNotProtected(TestOutbox outbox) {
+        void passesAndNamesWhatIsNotProtected(TestOutbox outbox) throws IOException {
+            recorded(CURRENT);
             outbox.assertContract(file, new AddedField.Placed("42", TOTAL, null));
             assertThat(log.lines("OUTBOX-35")).singleElement().asString().contains("OUTBOX-356", "Placed.note");
 
             outbox.assertContract(file, new AddedField.Placed("42", TOTAL, "fragile"));
             assertThat(log.lines("OUTBOX-355")).hasSize(1);
-            assertThat(file).hasContent(RELEASED);
+            assertThat(file).hasContent(CURRENT);
         }
     }
 
@@ -233,6 +253,113 @@ class ContractTest {
                 assertThat(file).hasContent(updated);
                 assertThat(log.lines("OUTBOX-357")).isEmpty();
             }
+        }
+    }
+
+    @Nested
+    @OutboxTest(beans = Releases.WithCurrency.class)
+    class WithANewVersionThatHasNewFields {
+        private final Object sample = new Releases.WithCurrency.Placed("42", TOTAL, "EUR", 3, "gift");
+
+        @Nested
+        @OutboxTest(beans = Releases.IdleUpcaster.class)
+        class WhoseUpcasterForgetsThem {
+            @Test
+            void failsUntilTheChangeIsAccepted(TestOutbox outbox) throws IOException {
+                outbox.assertContract(file, sample);
+                assertThat(log.lines("OUTBOX-604")).singleElement().asString().contains("'currency', 'items', 'note'");
+
+                recorded(CURRENT);
+                failure(outbox, sample)
+                        .hasMessageContainingAll(
+                                "'billing'", "no value for 'currency', 'items', 'note'", "Upcaster from version 1");
+
+                update(outbox, sample);
+                assertThat(log.lines("OUTBOX-357")).hasSize(1);
+                assertThat(file).content().contains("\"version\": 1");
+                outbox.assertContract(file, sample);
+                assertThat(log.lines("OUTBOX-604")).hasSize(1);
+            }
+        }
+
+        @Nested
+        @OutboxTest(beans = Releases.AddCurrency.class)
+        class WhoseUpcasterSetsThemIfOnlyToNull {
+            @Test
+            void passes(TestOutbox outbox) throws IOException {
+                recorded(CURRENT);
+                outbox.assertContract(file, sample);
+            }
+        }
+    }
+
+    @Nested
+    @OutboxTest(beans = First.class)
+    class WithoutParking {
+        @Test
+        void failsIfTheChannelParked(TestOutbox outbox) throws IOException {
+            recorded(PARKED);
+            failure(outbox, PLACED)
+                    .hasMessageContainingAll(
+                            "channel 'orders' no longer parks", "'outbox.consumer.orders.on-failure=park'");
+
+            recorded(PARKED_IN_PRODUCTION);
+            failure(outbox, PLACED).hasMessageContaining("'%prod.outbox.consumer.orders.on-failure=park'");
+        }
+    }
+
+    @Nested
+    @OutboxTest(beans = First.class, config = "outbox.consumer.orders.on-failure=park")
+    class WithParking {
+        @Test
+        void recordsIt(TestOutbox outbox) throws IOException {
+            recorded(CURRENT);
+            outbox.assertContract(file, PLACED);
+            assertThat(log.lines("OUTBOX-355")).hasSize(1);
+
+            update(outbox, PLACED);
+            assertThat(file).content().isEqualToIgnoringWhitespace(PARKED);
+        }
+
+        @Nested
+        @OutboxTest(config = "%prod.outbox.consumer.orders.on-failure=retry")
+        class ExceptInProduction {
+            @Test
+            void fails(TestOutbox outbox) throws IOException {
+                recorded(PARKED);
+                failure(outbox, PLACED).hasMessageContaining("'%prod.outbox.consumer.orders.on-failure=park'");
+            }
+        }
+    }
+
+    @Nested
+    @OutboxTest(beans = First.class, config = "outbox.consumer.on-failure=park")
+    class WithParkingMovedToTheGeneralKey {
+        @Test
+        void isNoChange(TestOutbox outbox) throws IOException {
+            recorded(PARKED);
+            outbox.assertContract(file, PLACED);
+            assertThat(log.lines("OUTBOX-35")).isEmpty();
+        }
+
+        @Nested
+        @OutboxTest(config = "outbox.consumer.orders.on-failure=retry")
+        class WhichTheChannelOverrides {
+            @Test
+            void fails(TestOutbox outbox) throws IOException {
+                recorded(PARKED);
+                failure(outbox, PLACED).hasMessageContaining("channel 'orders' no longer parks");
+            }
+        }
+    }
+
+    @Nested
+    @OutboxTest(beans = First.class, config = "%prod.outbox.consumer.on-failure=park")
+    class WithTheGeneralKeyInProductionOnly {
+        @Test
+        void recordsThatProfile(TestOutbox outbox) {
+            update(outbox, PLACED);
+            assertThat(file).content().isEqualToIgnoringWhitespace(PARKED_IN_PRODUCTION);
         }
     }
 

@@ -107,6 +107,34 @@ public final class Releases {
         }
     }
 
+    public static final class WithCurrency {
+        @Outboxed(aggregate = "order", type = "order.placed", channel = "orders", version = 2)
+        public record Placed(@AggregateId String id, BigDecimal total, String currency, int items, String note) {
+            public String getLabel() {
+                return "Order " + id;
+            }
+        }
+
+        @ApplicationScoped
+        public static class Billing {
+            @Incoming("orders")
+            @Idempotent("billing")
+            public void on(WithCurrency.Placed event) {}
+        }
+    }
+
+    @ApplicationScoped
+    public static class AddCurrency extends IdleUpcaster {
+        @Override
+        public JsonObject upcast(JsonObject old) {
+            return Json.createObjectBuilder(old)
+                    .add("currency", "EUR")
+                    .add("items", 0)
+                    .addNull("note")
+                    .build();
+        }
+    }
+
     @ApplicationScoped
     public static class Invoicing {
         @Incoming("orders")
