@@ -55,7 +55,16 @@ final class Browser implements AutoCloseable {
 
     /** Follows the link or presses the button with this text. */
     void activate(String text) {
-        tabTo("innerText", text);
+        activate("innerText", text);
+    }
+
+    /** The same for one whose text is ambiguous. */
+    void activateLabelled(String label) {
+        activate("ariaLabel", label);
+    }
+
+    private void activate(String property, String value) {
+        tabTo(property, value);
         driver.executeScript("window.left = true");
         press(Keys.ENTER);
         await().atMost(ServerContract.TIMEOUT)
@@ -70,6 +79,11 @@ final class Browser implements AutoCloseable {
 
     void toggle(String id) {
         tabTo("id", id);
+        press(Keys.SPACE);
+    }
+
+    void select(String label) {
+        tabTo("ariaLabel", label);
         press(Keys.SPACE);
     }
 
@@ -141,7 +155,7 @@ final class Browser implements AutoCloseable {
                 .isTrue();
     }
 
-    private void resize(int width, int height) {
+    void resize(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));

@@ -1,5 +1,6 @@
 package org.eeoutbox.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * One incident in a browser, on Payara Micro and PostgreSQL with the production roles. After each step, the aggregate's page and
+ * Incidents in a browser, on Payara Micro and PostgreSQL with the production roles. After each step, the console and
  * outboxctl must agree with the consumers' own tables. Needs Chromium, like {@link PayaraIT}.
  */
 class IncidentIT {
@@ -56,9 +57,10 @@ class IncidentIT {
         execute("""
                 CREATE TABLE invoice (number serial, order_id text, quantity integer);
                 CREATE TABLE shipment (number serial, order_id text, quantity integer);
+                CREATE TABLE outage (since timestamp);
                 CREATE USER shop IN ROLE outbox_application, outbox_relay, outbox_operator;
                 CREATE USER oncall IN ROLE outbox_operator;
-                GRANT ALL ON invoice, shipment, invoice_number_seq, shipment_number_seq TO shop
+                GRANT ALL ON invoice, shipment, outage, invoice_number_seq, shipment_number_seq TO shop
                 """);
         kafka = KafkaBroker.builder()
                 .directory(directory.resolve("kafka"))
@@ -102,8 +104,7 @@ class IncidentIT {
         browser = new Browser();
         browser.logIn(console, "admin", Client.PASSWORD);
 
-        place(-2);
-        place(0);
+        place(order, -2, 0);
         agree("", "-2 0", "2 billing waiting", "2 shipping processed", "1 billing quarantined", "1 shipping processed");
         browser.expand("Stack trace");
         assertThat(browser.text("main")).contains("2 attempts", "must be positive, but is -2", "Billing.store(");
@@ -137,6 +138,110 @@ class IncidentIT {
 
         checkTheEventsOwnPages(route);
         reprocess(route);
+    }
+
+    /** Billing's payment service is down. The second order has no failed event, so only the pause can hold it back. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"local, 7, ''", "kafka, 8, web-"})
+    void aPausedConsumerCatchesUpInOrder(String route, String customer, String prefix) throws Exception {
+        this.prefix = prefix;
+        String failed = customer + "0";
+        String later = customer + "1";
+        String billing = prefix + "billing on " + prefix + "orders";
+        browser = new Browser();
+        browser.logIn(console, "admin", Client.PASSWORD);
+        place(failed, 1);
+        awaitEffects("invoice", failed, "1");
+
+        execute("INSERT INTO outage VALUES (now())");
+        place(failed, 2);
+        eventually().untilAsserted(() -> assertThat(failures(customer)).containsExactly(failed + " 2"));
+        pause(billing);
+        place(failed, 3, 4, 5);
+        place(later, 1, 2, 3);
+        awaitEffects("shipment", failed, "1 2 3 4 5");
+        awaitEffects("shipment", later, "1 2 3");
+        checkThePausedOverview(route);
+
+        execute("DELETE FROM outage");
+        republishSelected(route, failed);
+        place(later, 4);
+        awaitEffects("shipment", later, "1 2 3 4");
+        assertThat(failures(customer)).isEmpty();
+        assertThat(List.of(effects("invoice", failed), effects("invoice", later)))
+                .containsExactly("1", "");
+
+        browser.open(console);
+        browser.activateLabelled("Resume " + billing);
+        browser.type("reason", "OPS-21: it is back");
+        browser.activate("Resume consumer");
+        place(later, 5);
+        awaitEffects("invoice", failed, "1 2 3 4 5");
+        awaitEffects("invoice", later, "1 2 3 4 5");
+        awaitEffects("shipment", later, "1 2 3 4 5");
+        assertThat(rows(
+                        "SELECT action FROM outbox_audit WHERE actor = 'admin' AND reason LIKE 'OPS-21%' AND channel = '"
+                                + prefix + "orders@" + prefix + "billing' ORDER BY at"))
+                .containsExactly("pause-consumer", "republish", "resume-consumer");
+        eventually().untilAsserted(() -> {
+            browser.open(console);
+            assertThat(browser.strings("[...document.querySelectorAll('nav .badge')]"))
+                    .isEmpty();
+        });
+    }
+
+    private void pause(String consumer) {
+        browser.open(console);
+        browser.activateLabelled("Pause " + consumer);
+        browser.type("reason", "OPS-21: the payment service is down");
+        browser.activate("Preview");
+        assertThat(browser.text("main")).contains("Nothing has changed yet", "the other consumers go on");
+        browser.activate("Pause consumer");
+        eventually()
+                .untilAsserted(() -> assertThat(new String(Files.readAllBytes(server.log()), UTF_8))
+                        .containsPattern("OUTBOX-370 .*'" + prefix + "billing'"));
+    }
+
+    private void checkThePausedOverview(String route) throws IOException {
+        browser.resize(1280, 800);
+        browser.open(console);
+        browser.toggle("refresh");
+        assertThat(browser.text("nav")).contains("1 paused");
+        assertThat(browser.text(".consumer:has(.paused)"))
+                .contains(prefix + "billing", "By admin", "the payment service is down");
+        assertThat(browser.holds(
+                        "document.querySelector('.charts').getBoundingClientRect().bottom + scrollY < innerHeight"))
+                .as("The charts are above the fold")
+                .isTrue();
+        browser.check(route + "-paused");
+    }
+
+    private void republishSelected(String route, String id) throws IOException {
+        browser.open(console.resolve("events"));
+        browser.select("Select " + prefix + "item.ordered of order " + id);
+        browser.type("reason", "OPS-21: it is back");
+        browser.check(route + "-selected");
+        browser.activate("Republish selected");
+        assertThat(browser.text("main")).contains("would affect 1 of 1", "for " + prefix + "billing");
+        browser.check(route + "-selection");
+        browser.activate("Republish selected");
+    }
+
+    /** The orders of a customer's events that have used attempts, each with their number. */
+    private static List<String> failures(String customer) throws SQLException {
+        String ofCustomer = " WHERE attempts > 0 AND aggregateid LIKE '" + customer + "_'";
+        return rows("SELECT aggregateid || ' ' || attempts FROM outbox_quarantine" + ofCustomer
+                + " UNION ALL SELECT aggregateid || ' waits' FROM outbox_waiting" + ofCustomer);
+    }
+
+    private static void awaitEffects(String table, String id, String quantities) {
+        eventually()
+                .untilAsserted(() -> assertThat(effects(table, id)).as(table).isEqualTo(quantities));
+    }
+
+    private static String effects(String table, String id) throws SQLException {
+        return String.join(
+                " ", rows("SELECT quantity FROM " + table + " WHERE order_id = '" + id + "' ORDER BY number"));
     }
 
     private void repair() {
@@ -239,10 +344,12 @@ class IncidentIT {
         browser.activate("Find");
     }
 
-    private void place(int quantity) {
+    private void place(String id, int... quantities) {
         Client customer = new Client(console, "");
-        String path = "../checkout?order=" + order + "&quantity=" + quantity + "&web=" + !prefix.isEmpty();
-        assertThat(customer.send(customer.form(path, Map.of())).status()).isEqualTo(204);
+        for (int quantity : quantities) {
+            String path = "../checkout?order=" + id + "&quantity=" + quantity + "&web=" + !prefix.isEmpty();
+            assertThat(customer.send(customer.form(path, Map.of())).status()).isEqualTo(204);
+        }
     }
 
     private String eventId(int sequence) throws SQLException {

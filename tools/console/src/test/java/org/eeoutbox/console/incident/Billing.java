@@ -24,6 +24,9 @@ public class Billing {
     }
 
     private void store(Order order) {
+        if (!em.createNativeQuery("SELECT 1 FROM outage").getResultList().isEmpty()) {
+            throw new IllegalStateException("The payment service is down");
+        }
         em.createNativeQuery("INSERT INTO invoice (order_id, quantity) VALUES (?, ?)")
                 .setParameter(1, order.order())
                 .setParameter(2, order.quantity())
