@@ -2,6 +2,8 @@ package org.eeoutbox.operations;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** What has happened to an aggregate, as far as one store's tables show it. Immutable; later releases may add methods. */
@@ -16,7 +18,7 @@ public interface AggregateView {
     AggregateRef aggregate();
 
     /**
-     * Lists its newest events, and up to as many older ones that are quarantined or block it.
+     * Lists a page of its events. The first page also has the older ones that block it, and up to a page of older quarantined ones.
      *
      * @return newest first, each event once; empty if the tables have none
      */
@@ -28,6 +30,42 @@ public interface AggregateView {
      * @return whether the aggregate has older events than those listed
      */
     boolean truncated();
+
+    /**
+     * Tells where the next page begins.
+     *
+     * @return for {@link OutboxInspection#aggregate(AggregateRef, int, Optional)}; empty on the last page
+     */
+    default Optional<String> next() {
+        return Optional.empty();
+    }
+
+    /**
+     * Counts the events of all pages.
+     *
+     * @return capped if the aggregate has too many to read them all; the pages and the summary then cover the newest ones
+     */
+    default Count total() {
+        return new Count(events().size(), truncated());
+    }
+
+    /**
+     * Counts the events of all pages by consumer and state.
+     *
+     * @return by consumer
+     */
+    default List<Summary> summary() {
+        return List.of();
+    }
+
+    /**
+     * Names the events that later ones have to wait for, on a channel or at a consumer.
+     *
+     * @return their {@linkplain EventView#id ids}; the first page has all of these events
+     */
+    default List<String> blockers() {
+        return List.of();
+    }
 
     /**
      * Lists the operators' actions that name the aggregate but no event, such as a replay.
@@ -60,4 +98,13 @@ public interface AggregateView {
      * @param seenOn the day of the last change
      */
     record Progress(String consumer, String source, long sequence, LocalDate seenOn) {}
+
+    /**
+     * One consumer's totals. The keys are the states' names in lower case.
+     *
+     * @param consumer empty for the events that have no known consumer, which are counted by their own state
+     * @param states how many events have each {@linkplain ConsumerView#state state}
+     * @param reprocessing the same for the operators' requests to process an event again
+     */
+    record Summary(Optional<String> consumer, Map<String, Integer> states, Map<String, Integer> reprocessing) {}
 }

@@ -15,12 +15,14 @@ import org.eeoutbox.OutboxOperationException;
 public final class EventCriteria {
 
     private static final int MAX_ERROR_KIND = 100;
+    private static final int MAX_CONSUMER = 255;
     private static final Instant EARLIEST = Instant.EPOCH;
     private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
     private final EventState state;
     private final String tenant;
     private final String channel;
+    private final String consumer;
     private final String aggregateType;
     private final String aggregateId;
     private final String type;
@@ -29,11 +31,14 @@ public final class EventCriteria {
     private final Instant from;
     private final Instant until;
     private final boolean scheduled;
+    private final boolean parked;
 
     private EventCriteria(Parts parts) {
         state = parts.state;
         tenant = parts.tenant;
         channel = parts.channel;
+        consumer = parts.consumer;
+        parked = parts.parked;
         aggregateType = parts.aggregateType;
         aggregateId = parts.aggregateId;
         type = parts.type;
@@ -71,7 +76,7 @@ public final class EventCriteria {
     }
 
     /**
-     * Only events of a channel.
+     * Only events of a channel, without those that are parked for its consumers.
      *
      * @param channel its name
      * @return narrower criteria
@@ -80,6 +85,31 @@ public final class EventCriteria {
     public EventCriteria channel(String channel) {
         Parts parts = parts();
         parts.channel = Texts.storable("channel", channel, OutboxMessage.MAX_CHANNEL);
+        return new EventCriteria(parts);
+    }
+
+    /**
+     * Lets the {@linkplain #channel(String) channel} also match the events that are parked for its consumers.
+     *
+     * @return wider criteria, if they have a channel
+     */
+    public EventCriteria includeParked() {
+        Parts parts = parts();
+        parts.parked = true;
+        return new EventCriteria(parts);
+    }
+
+    /**
+     * Only events that are parked for a consumer or, from schema version 7, have its error. This implies {@link #includeParked}.
+     *
+     * @param consumer its name
+     * @return other criteria
+     * @throws OutboxOperationException if it is too long or has characters that databases refuse
+     */
+    public EventCriteria consumer(String consumer) {
+        Parts parts = parts();
+        parts.consumer = Texts.storable("consumer", consumer, MAX_CONSUMER);
+        parts.parked = true;
         return new EventCriteria(parts);
     }
 
@@ -222,6 +252,24 @@ public final class EventCriteria {
     }
 
     /**
+     * The consumer.
+     *
+     * @return empty for any, or none
+     */
+    public Optional<String> consumer() {
+        return Optional.ofNullable(consumer);
+    }
+
+    /**
+     * Whether the channel matches its consumers' parked events too.
+     *
+     * @return {@code true} after {@link #includeParked()} or {@link #consumer(String)}
+     */
+    public boolean includesParked() {
+        return parked;
+    }
+
+    /**
      * The kind of thing.
      *
      * @return empty for any
@@ -298,6 +346,8 @@ public final class EventCriteria {
         parts.state = state;
         parts.tenant = tenant;
         parts.channel = channel;
+        parts.consumer = consumer;
+        parts.parked = parked;
         parts.aggregateType = aggregateType;
         parts.aggregateId = aggregateId;
         parts.type = type;
@@ -313,6 +363,8 @@ public final class EventCriteria {
         private EventState state;
         private String tenant;
         private String channel;
+        private String consumer;
+        private boolean parked;
         private String aggregateType;
         private String aggregateId;
         private String type;

@@ -112,8 +112,8 @@ public interface EventView {
     Optional<String> stackTrace();
 
     /**
-     * Lists the consumers that the tables connect with the event's channel. No table lists all subscriptions, so others may
-     * exist, and an empty list means that nothing is known.
+     * Lists the consumers that the tables connect with the event's channel, without those that are known not to take its type.
+     * No table lists all subscriptions, so others may exist.
      *
      * @return by name
      */

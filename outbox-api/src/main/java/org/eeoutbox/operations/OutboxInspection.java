@@ -1,5 +1,6 @@
 package org.eeoutbox.operations;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,18 @@ public interface OutboxInspection {
     List<QuarantineCause> quarantineCauses();
 
     /**
+     * Lists the same events as {@link OutboxOperations#find}, each with its own id and sequence and with its consumer.
+     *
+     * @param criteria which events
+     * @param limit the page size, from 1 to {@value #MAX_PAGE}
+     * @param from {@link Page#next()} of the previous page; empty for the first page
+     * @return one page
+     */
+    default Page<ListedEvent> events(EventCriteria criteria, int limit, Optional<String> from) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot list events.");
+    }
+
+    /**
      * Lists an aggregate's events in all states, newest first, as far back as history is retained.
      *
      * @param aggregate the aggregate
@@ -92,6 +105,18 @@ public interface OutboxInspection {
      * @return the view, which has no events if the tables do not know the aggregate
      */
     default AggregateView aggregate(AggregateRef aggregate, int limit) {
+        return aggregate(aggregate, limit, Optional.empty());
+    }
+
+    /**
+     * Shows any page of the same view.
+     *
+     * @param aggregate the aggregate
+     * @param limit the page size, from 1 to {@value #MAX_PAGE}
+     * @param from {@link AggregateView#next()} of the previous page; empty for the first page
+     * @return one page of events, with the totals of all pages
+     */
+    default AggregateView aggregate(AggregateRef aggregate, int limit, Optional<String> from) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot show an aggregate.");
     }
 
@@ -132,6 +157,18 @@ public interface OutboxInspection {
      * @return one page
      */
     Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from);
+
+    /**
+     * Lists the audit entries of the calls of {@link OutboxOperations#reprocess} with some arguments, also of rejected ones.
+     *
+     * @param id the id that the calls have named
+     * @param consumer the consumer that they have named
+     * @param since the earliest time, by the database's clock
+     * @return at most {@value #MAX_PAGE}, newest first
+     */
+    default List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot list requests to reprocess.");
+    }
 
     /**
      * Reads an event's payload and headers. Returns them only after an audit entry with the action {@code reveal} is

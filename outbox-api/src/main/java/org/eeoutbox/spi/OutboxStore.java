@@ -3,6 +3,7 @@ package org.eeoutbox.spi;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -24,6 +25,14 @@ public interface OutboxStore {
      * @param consumers ignored by default
      */
     default void offer(Collection<ServedConsumer> consumers) {}
+
+    /**
+     * Names the event types that the {@linkplain #offer offered} consumers take, so that operators are not left to guess. Called
+     * like {@link #offer}.
+     *
+     * @param types without the consumers that take any type; ignored by default
+     */
+    default void offerTypes(Map<ServedConsumer, Set<String>> types) {}
 
     /**
      * Makes the store ready for a set of channels: checks the schema and registers what it does not know yet. Called

@@ -37,9 +37,12 @@ public final class SchemaVersions {
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
             Sql sql = new Sql(connection, dialect, text -> dialect.text(names, text), 0);
-            for (String column : List.of("done", "event_type", "event_sequence")) {
+            for (String column :
+                    List.of("done", "event_type", "event_sequence", "reprocess_id", "reprocess_consumer")) {
                 sql.execute("ALTER TABLE outbox_audit DROP COLUMN " + column);
             }
+            sql.execute("ALTER TABLE outbox_consumer DROP COLUMN types");
+            sql.execute("ALTER TABLE outbox_consumer DROP COLUMN types_seen_at");
             sql.execute("ALTER TABLE outbox_waiting DROP COLUMN failed_consumer");
             sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN failed_consumer");
             sql.execute("DROP TABLE outbox_subscription");

@@ -57,6 +57,24 @@ public record ParkingChannel(String channel, String consumer) {
     }
 
     /**
+     * Finds out whose parked events a channel holds.
+     *
+     * @param name of any channel
+     * @param incoming the whole name of the channel that they were received on; empty for any
+     * @param consumer a consumer's whole name; empty for any
+     * @return whether it holds such events
+     */
+    public static boolean holds(String name, Optional<String> incoming, Optional<String> consumer) {
+        ParkingChannel parts = parse(name).orElse(null);
+        if (parts == null || !incoming.map(parts::isOf).orElse(true)) {
+            return false;
+        }
+        return consumer.map(whole ->
+                        Parking.channel(incoming.orElse(parts.channel), whole).equals(name))
+                .orElse(true);
+    }
+
+    /**
      * Separates a parked event's own headers from the producer's.
      *
      * @param header a name

@@ -9,6 +9,8 @@ import org.eeoutbox.operations.EventState;
 public record Filters(
         Optional<String> tenant,
         Optional<String> channel,
+        Optional<String> consumer,
+        boolean includeParked,
         Optional<String> aggregateType,
         Optional<String> aggregateId,
         Optional<String> type,
@@ -26,6 +28,8 @@ public record Filters(
         EventCriteria criteria = EventCriteria.in(state);
         criteria = tenant.map(criteria::tenant).orElse(criteria);
         criteria = channel.map(criteria::channel).orElse(criteria);
+        criteria = consumer.map(criteria::consumer).orElse(criteria);
+        criteria = includeParked ? criteria.includeParked() : criteria;
         criteria = aggregateType.map(criteria::aggregateType).orElse(criteria);
         criteria = aggregateId.map(criteria::aggregateId).orElse(criteria);
         criteria = type.map(criteria::type).orElse(criteria);

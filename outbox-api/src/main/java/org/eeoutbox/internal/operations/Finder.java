@@ -1,13 +1,26 @@
 package org.eeoutbox.internal.operations;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.AggregateView;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.ParkedEvent;
@@ -19,12 +32,14 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
     /**
      * All that a tool shows of one event.
      *
+     * @param listed its own id and sequence, and its consumer
      * @param parked the event itself if it is a copy, and the other copies of the event that was asked for
      * @param view for a copy, that of its original
      * @param notes what has limited the view
      */
     public record Found(
             EventDetails details,
+            ListedEvent listed,
             List<ParkedEvent> parked,
             Optional<String> stackTrace,
             Optional<EventView> view,
@@ -50,14 +65,105 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
             return Optional.empty();
         }
         UUID shown = details.event().id();
+        ListedEvent listed = listed(details.event());
         Optional<String> stackTrace = operations.stackTrace(shown);
         try {
             SearchResult found = inspection.search(shown.toString(), Optional.empty());
             return Optional.of(new Found(
-                    details, parked, stackTrace, found.events().stream().findFirst(), found.notes()));
+                    details, listed, parked, stackTrace, found.events().stream().findFirst(), found.notes()));
         } catch (OutboxStoreException e) {
-            return Optional.of(new Found(details, parked, stackTrace, Optional.empty(), List.of(viewFailure.apply(e))));
+            return Optional.of(
+                    new Found(details, listed, parked, stackTrace, Optional.empty(), List.of(viewFailure.apply(e))));
         }
+    }
+
+    /**
+     * Names a row's event.
+     *
+     * @param row an event or a parked copy
+     * @return with the row's own id, if it has left the tables meanwhile
+     */
+    public ListedEvent listed(EventInfo row) {
+        Optional<ParkingChannel> parked = ParkingChannel.parse(row.aggregate().channel());
+        Optional<ListedEvent> found = parked.isPresent() || row.hasFailed()
+                ? first(EventCriteria.in(row.state()).id(row.id()))
+                : Optional.empty();
+        return found.orElseGet(() -> new ListedEvent(
+                row.id().toString(),
+                parked.isPresent() ? OptionalLong.empty() : row.sequence(),
+                parked.map(ParkingChannel::channel).orElse(row.aggregate().channel()),
+                parked.map(ParkingChannel::consumer),
+                row));
+    }
+
+    /**
+     * Finds the row that holds an event for one consumer: its parked copy, or else the event with that consumer's error.
+     *
+     * @param uuid the event's id, if it is a UUID
+     * @param id the same as a text
+     * @param consumer its name
+     * @return the row, whose id and aggregate the operations take
+     * @throws OutboxOperationException unless there is exactly one
+     */
+    public EventInfo row(Optional<UUID> uuid, String id, String consumer) {
+        String text = uuid.map(UUID::toString).orElse(id);
+        List<EventInfo> copies = operations.parked(text).stream()
+                .map(ParkedEvent::event)
+                .filter(copy ->
+                        ParkingChannel.holds(copy.aggregate().channel(), Optional.empty(), Optional.of(consumer)))
+                .toList();
+        if (copies.size() > 1) {
+            throw new OutboxOperationException("The consumer '" + consumer + "' has several copies of event " + text
+                    + ". Use the ID of one: "
+                    + copies.stream().map(copy -> copy.id().toString()).collect(Collectors.joining(", ")) + ".");
+        }
+        return copies.stream()
+                .findFirst()
+                .or(() -> uuid.flatMap(own -> failed(consumer, criteria -> criteria.id(own))))
+                .orElseThrow(() -> new OutboxOperationException("Event '" + text
+                        + "' is neither parked nor has failed for the consumer '" + consumer
+                        + "'. Search for its ID to see each consumer's state."));
+    }
+
+    /**
+     * Finds the key under which an aggregate's events wait for one consumer.
+     *
+     * @param aggregate with the channel that the consumer reads
+     * @param consumer its name
+     * @return the same key if the consumer blocks that channel's own events, or else that of its parked ones
+     */
+    public AggregateKey key(AggregateKey aggregate, String consumer) {
+        return failed(
+                        consumer,
+                        criteria -> criteria.channel(aggregate.channel())
+                                .aggregateType(aggregate.type())
+                                .aggregateId(aggregate.id()))
+                .map(EventInfo::aggregate)
+                .orElseGet(() -> new AggregateKey(
+                        Parking.channel(aggregate.channel(), consumer), aggregate.type(), aggregate.id()));
+    }
+
+    private Optional<EventInfo> failed(String consumer, UnaryOperator<EventCriteria> which) {
+        return first(which.apply(EventCriteria.in(EventState.WAITING).consumer(consumer)))
+                .or(() -> first(
+                        which.apply(EventCriteria.in(EventState.QUARANTINED).consumer(consumer))))
+                .map(ListedEvent::stored);
+    }
+
+    private Optional<ListedEvent> first(EventCriteria criteria) {
+        return inspection.events(criteria, 1, Optional.empty()).items().stream().findFirst();
+    }
+
+    /**
+     * Orders a page of an aggregate for a reader.
+     *
+     * @param view the page
+     * @return its blockers, and then its other events
+     */
+    public static List<EventView> blockersFirst(AggregateView view) {
+        return view.events().stream()
+                .sorted(Comparator.comparing(event -> !view.blockers().contains(event.id())))
+                .toList();
     }
 
     /**

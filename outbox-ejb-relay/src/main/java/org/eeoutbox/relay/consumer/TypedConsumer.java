@@ -1,8 +1,10 @@
 package org.eeoutbox.relay.consumer;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
@@ -69,6 +71,19 @@ public final class TypedConsumer {
         return methods.stream()
                 .flatMap(each -> each.selector().choices().stream())
                 .toList();
+    }
+
+    /** The event types that its methods take; empty if one of them takes any. */
+    public Optional<Set<String>> types() {
+        Set<String> types = new HashSet<>();
+        for (EventSelector.Choice choice : choices()) {
+            String type = choice.type();
+            if (type == null) {
+                return Optional.empty();
+            }
+            types.add(type);
+        }
+        return Optional.of(types);
     }
 
     /** The first of its methods that takes an event. Throws if it selects by a type that the event lacks. */

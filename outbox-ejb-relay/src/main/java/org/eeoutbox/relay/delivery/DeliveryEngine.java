@@ -86,6 +86,7 @@ public final class DeliveryEngine {
     private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
     private final List<ServedConsumer> served = new ArrayList<>();
+    private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
     private final Pauses pauses;
     private volatile boolean stopping;
 
@@ -137,8 +138,10 @@ public final class DeliveryEngine {
                         consumer::isPaused,
                         /* batches= */ false);
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
-                served.add(new ServedConsumer(
-                        channel, consumer.name(), consumer.consumer().isIdempotent()));
+                var offered = new ServedConsumer(
+                        channel, consumer.name(), consumer.consumer().isIdempotent());
+                served.add(offered);
+                consumer.consumer().types().ifPresent(taken -> types.put(offered, taken));
             }
         }
     }
@@ -171,6 +174,7 @@ public final class DeliveryEngine {
                         ? local.get(channel)
                         : brokers.byChannel().apply(channel),
                 List.copyOf(served),
+                Map.copyOf(types),
                 event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
     }
 

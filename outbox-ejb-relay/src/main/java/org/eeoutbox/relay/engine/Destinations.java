@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.OutboxStore.ServedConsumer;
@@ -15,13 +16,23 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param byChannel is asked once for each channel
  * @param consumers those that have a channel of their own, for parked events and requests to reprocess
+ * @param types the event types that each of them takes, unless it takes any
  * @param whyKept tells why this relay must leave an event where it is, if it must; may block
  */
 @NullMarked
 public record Destinations(
         Function<String, Destination> byChannel,
         List<ServedConsumer> consumers,
+        Map<ServedConsumer, Set<String>> types,
         Function<OutboxEvent, Optional<Kept>> whyKept) {
+
+    /** Destinations whose consumers may take any type. */
+    public Destinations(
+            Function<String, Destination> byChannel,
+            List<ServedConsumer> consumers,
+            Function<OutboxEvent, Optional<Kept>> whyKept) {
+        this(byChannel, consumers, Map.of(), whyKept);
+    }
 
     /**
      * Why an event is left to another deployment, or to the relay of another store.
@@ -45,6 +56,6 @@ public record Destinations(
     /** The same with a further reason to keep events, which comes before the others. */
     public Destinations keeping(Function<OutboxEvent, Optional<Kept>> first) {
         return new Destinations(
-                byChannel, consumers, event -> first.apply(event).or(() -> whyKept.apply(event)));
+                byChannel, consumers, types, event -> first.apply(event).or(() -> whyKept.apply(event)));
     }
 }

@@ -143,6 +143,7 @@ public final class Relay {
             }
         }
         store.offer(destinations.consumers());
+        store.offerTypes(destinations.types());
     }
 
     /**

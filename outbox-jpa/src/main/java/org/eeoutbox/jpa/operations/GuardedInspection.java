@@ -5,6 +5,7 @@ import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +13,10 @@ import java.util.UUID;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.operations.Access.Subject;
 import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Cursor;
+import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.EventRow;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
@@ -32,7 +35,9 @@ import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
@@ -108,6 +113,14 @@ public class GuardedInspection implements OutboxInspection {
     }
 
     @Override
+    public Page<ListedEvent> events(EventCriteria criteria, int limit, Optional<String> from) {
+        return access().run(
+                        VIEWER,
+                        Subject.of(criteria),
+                        operator -> EventQuery.of(criteria).page(operator, new Paging(limit, MAX_PAGE), from));
+    }
+
+    @Override
     public Timeline timeline(AggregateKey aggregate, int limit, Optional<String> from) {
         return access().run(VIEWER, Subject.of(aggregate), operator -> {
             TimelineQuery query =
@@ -117,9 +130,9 @@ public class GuardedInspection implements OutboxInspection {
     }
 
     @Override
-    public AggregateView aggregate(AggregateRef aggregate, int limit) {
+    public AggregateView aggregate(AggregateRef aggregate, int limit, Optional<String> from) {
         return access().run(VIEWER, Subject.of(aggregate.tenant(), Optional.of(aggregate.id())), operator -> {
-            AggregateView view = AggregateQuery.view(operator, aggregate, limit);
+            AggregateView view = AggregateQuery.view(operator, aggregate, limit, from);
             Optional<String> note = access() instanceof StoreAccess all
                     ? view.aggregate().tenant().flatMap(all::retirement)
                     : Optional.empty();
@@ -144,6 +157,14 @@ public class GuardedInspection implements OutboxInspection {
                         VIEWER,
                         Subject.NONE,
                         operator -> EventSearch.audit(operator, event, new Paging(limit, MAX_PAGE), from));
+    }
+
+    @Override
+    public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) {
+        return access().read(
+                        VIEWER,
+                        "read the audit log",
+                        session -> new AuditLog(session).reprocessings(id, consumer, since));
     }
 
     @Override

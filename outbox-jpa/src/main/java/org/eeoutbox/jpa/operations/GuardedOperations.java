@@ -23,8 +23,6 @@ import org.eeoutbox.jpa.operations.change.Reprocess;
 import org.eeoutbox.jpa.operations.change.StoreActions;
 import org.eeoutbox.jpa.operations.erase.Eraser;
 import org.eeoutbox.jpa.operations.erase.EventEraser;
-import org.eeoutbox.jpa.operations.tables.EventQuery;
-import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.view.EventSearch;
 import org.eeoutbox.jpa.store.state.DiagnosisColumns;
@@ -36,8 +34,10 @@ import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.Repair;
 import org.jspecify.annotations.NullMarked;
@@ -91,10 +91,8 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public EventPage find(EventCriteria criteria, int limit, Optional<String> from) {
-        return access().run(
-                        VIEWER,
-                        Subject.of(criteria),
-                        operator -> EventQuery.of(criteria).page(operator, new Paging(limit, MAX_PAGE), from));
+        Page<ListedEvent> page = new GuardedInspection(access()).events(criteria, limit, from);
+        return new EventPage(page.items().stream().map(ListedEvent::stored).toList(), page.next());
     }
 
     @Override

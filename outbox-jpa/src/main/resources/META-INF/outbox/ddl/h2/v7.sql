@@ -18,6 +18,13 @@ CREATE TABLE outbox_subscription (
 -- They are null in the rows of earlier releases, which have these facts only as sentences in the detail.
 ALTER TABLE outbox_audit ADD (done boolean, event_type varchar(255), event_sequence bigint);
 
+-- The arguments of a request to reprocess. The entry's event_id is that of the new request.
+ALTER TABLE outbox_audit ADD (reprocess_id varchar(36), reprocess_consumer varchar(255));
+
+-- The event types that a consumer takes, one on each line. They hold only while types_seen_at equals seen_at, which
+-- a relay also renews if it is of an earlier release, or if the consumer takes any type.
+ALTER TABLE outbox_consumer ADD (types character large object, types_seen_at timestamp with time zone);
+
 -- The consumer whose error this is, if it is one consumer's. These come late, because relays wait for their locks.
 ALTER TABLE outbox_waiting ADD COLUMN failed_consumer varchar(255);
 

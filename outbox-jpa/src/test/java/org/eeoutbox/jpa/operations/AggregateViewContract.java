@@ -10,6 +10,7 @@ import jakarta.json.bind.JsonbBuilder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,9 +32,12 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
@@ -310,6 +314,75 @@ abstract class AggregateViewContract {
         assertThat(view.events().stream().map(AggregateViewContract::summary))
                 .containsExactly(
                         "PUBLISHED billing=UNKNOWN shipping=UNKNOWN", "PUBLISHED billing=QUARANTINED shipping=UNKNOWN");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 6, 7})
+    void aListNamesAParkedEventByItsOwnIdAndItsConsumer(int version) {
+        open(version);
+        UUID original = UuidCreator.getTimeOrderedEpoch();
+        UUID copy = park(BILLING, original, 701);
+        quarantine(BILLING);
+        EventCriteria all = EventCriteria.in(EventState.QUARANTINED);
+
+        for (EventCriteria criteria : List.of(all.channel("orders-in").includeParked(), all.consumer("billing"))) {
+            assertThat(list(criteria))
+                    .extracting(
+                            each -> each.eventId() + " " + each.eventSequence().orElseThrow() + " " + each.channel()
+                                    + " " + each.consumer().orElseThrow() + " "
+                                    + each.stored().id())
+                    .containsExactly(original + " 701 orders-in billing " + copy);
+        }
+        for (EventCriteria criteria : List.of(
+                all.channel("orders-in"),
+                all.channel("orders").includeParked(),
+                all.channel("orders").consumer("billing"),
+                all.consumer("Billing"))) {
+            assertThat(list(criteria)).isEmpty();
+        }
+    }
+
+    private List<ListedEvent> list(EventCriteria criteria) {
+        return inspection.events(criteria, 10, Optional.empty()).items();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 7})
+    void aRequestToReprocessIsFoundByItsArguments(int version) throws SQLException {
+        open(version);
+        UUID id = fire("42");
+        publish("orders");
+        processed("bil_ing", id);
+        update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " VALUES ('orders', 'bil_ing', TRUE, CURRENT_TIMESTAMP)");
+        assertThat(operations.reprocess(id, "bil_ing", WHY).done()).isTrue();
+
+        List<AuditEntry> found = inspection.reprocessings(id, "bil_ing", Instant.EPOCH);
+        assertThat(found).hasSize(1);
+        assertThat(inspection.reprocessings(id, "bil%", Instant.EPOCH)).isEmpty();
+        assertThat(inspection.reprocessings(UUID.randomUUID(), "bil_ing", Instant.EPOCH))
+                .isEmpty();
+        assertThat(inspection.reprocessings(id, "bil_ing", found.get(0).at().plusSeconds(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void aPageFollowsItsPredecessorAlthoughEventsComeAndGo() throws SQLException {
+        List<UUID> ids = IntStream.range(0, 5).mapToObj(i -> fire("42")).toList();
+        publish("orders");
+        Optional<String> next = inspection.aggregate(ORDER, 2).next();
+        fire("42");
+
+        AggregateView second = inspection.aggregate(ORDER, 2, next);
+        assertThat(second.events())
+                .extracting(event -> event.sequence().orElseThrow())
+                .containsExactly(3L, 2L);
+        assertThat(second.total()).hasToString("6");
+
+        update("DELETE FROM outbox_published WHERE id = ?", ids.get(3));
+        assertThat(inspection.aggregate(ORDER, 50, next).events())
+                .extracting(event -> event.sequence().orElseThrow())
+                .endsWith(3L, 2L, 1L);
     }
 
     @Test

@@ -42,6 +42,8 @@ class RolesTest {
             "store",
             "storeOf",
             "find",
+            "events",
+            "reprocessings",
             "show",
             "stackTrace",
             "parked",
@@ -52,12 +54,14 @@ class RolesTest {
             "search",
             "consumers",
             "pausedConsumers",
+            "consumersByChannel",
             "audit");
 
     private static final Map<Class<?>, Object> ARGUMENTS = Map.ofEntries(
             Map.entry(String.class, "default"),
             Map.entry(UUID.class, new UUID(1, 1)),
             Map.entry(int.class, 1),
+            Map.entry(Instant.class, Instant.EPOCH),
             Map.entry(boolean.class, true),
             Map.entry(Optional.class, Optional.empty()),
             Map.entry(Consumer.class, (Consumer<?>) progress -> {}),

@@ -721,9 +721,10 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         } finally {
             execute("CREATE INDEX outbox_event_claim ON outbox_event (channel, shard, position)");
             // roles.sql and the later scripts name these columns.
-            execute("CREATE TABLE outbox_audit (id integer, aggregateid varchar(255), reason text, detail text,"
-                    + " copy_sequence bigint, origin_source text, origin_sequence bigint, origin_id varchar(255),"
-                    + " done boolean, event_type text, event_sequence bigint)");
+            execute(
+                    "CREATE TABLE outbox_audit (id integer, aggregateid varchar(255), reason text, detail text,"
+                            + " copy_sequence bigint, origin_source text, origin_sequence bigint, origin_id varchar(255),"
+                            + " done boolean, event_type text, event_sequence bigint, reprocess_id text, reprocess_consumer text)");
             execute("CREATE INDEX outbox_audit_origin_id ON outbox_audit (origin_id)");
             execute("CREATE INDEX outbox_audit_origin ON outbox_audit (aggregateid, origin_sequence)");
         }

@@ -27,15 +27,23 @@ abstract class AggregateCommand extends ChangeCommand {
     @Mixin
     private TenantOption tenant;
 
+    @Mixin
+    private ConsumerOption consumer;
+
+    final Optional<String> consumer() {
+        return consumer.name();
+    }
+
     abstract Outcome decide(OutboxOperations operations, AggregateKey aggregate, Intent intent);
 
     @Override
     Optional<String> aggregateChannel() {
-        return Optional.of(channel);
+        return consumer().isPresent() ? Optional.empty() : Optional.of(channel);
     }
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        return report(report, List.of(decide(operations, tenant.key(channel, type, id), intent)));
+        AggregateKey key = consumer.key(finder(operations), tenant.key(channel, type, id));
+        return report(report, List.of(decide(operations, key, intent)));
     }
 }

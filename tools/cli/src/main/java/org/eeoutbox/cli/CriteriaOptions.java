@@ -18,6 +18,17 @@ final class CriteriaOptions {
     @Option(names = "--channel", paramLabel = "NAME", description = "Only events of this channel.")
     private String channel;
 
+    @Option(
+            names = "--consumer",
+            paramLabel = "NAME",
+            description = "Only events that are parked for this consumer, or have its error.")
+    private String consumer;
+
+    @Option(
+            names = "--include-parked",
+            description = "Let --channel also match the events that are parked for its consumers.")
+    private boolean includeParked;
+
     @Option(names = "--aggregate-type", paramLabel = "TYPE", description = "Only events of this aggregate type.")
     private String aggregateType;
 
@@ -44,6 +55,7 @@ final class CriteriaOptions {
             description = "Only events before this time. A date means the start of that day.")
     private TimeArgument until;
 
+    /** Whether there is no filter, apart from the consumer. */
     boolean isEmpty() {
         return Stream.of(tenant, channel, aggregateType, aggregateId, type, errorKind, from, until)
                 .allMatch(value -> value == null);
@@ -57,6 +69,8 @@ final class CriteriaOptions {
         return new Filters(
                         Optional.ofNullable(tenant),
                         Optional.ofNullable(channel),
+                        consumer(),
+                        includeParked,
                         Optional.ofNullable(aggregateType),
                         Optional.ofNullable(aggregateId),
                         Optional.ofNullable(type),
@@ -68,6 +82,18 @@ final class CriteriaOptions {
 
     Optional<String> channel() {
         return Optional.ofNullable(channel);
+    }
+
+    Optional<String> consumer() {
+        return Optional.ofNullable(consumer);
+    }
+
+    boolean includesParked() {
+        return includeParked || consumer != null;
+    }
+
+    void includeParked() {
+        includeParked = true;
     }
 
     /** Whether an aggregate id is given that cannot be a tenant's. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxInspection;
@@ -29,6 +30,10 @@ abstract class DatabaseCommand extends BaseCommand {
 
     final OutboxInspection inspection() {
         return outbox.inspectAs(actor());
+    }
+
+    final Finder finder(OutboxOperations operations) {
+        return new Finder(operations, inspection());
     }
 
     /** Refuses what can be refused without the database. */
@@ -80,8 +85,8 @@ abstract class DatabaseCommand extends BaseCommand {
         criteria().channel().ifPresent(channel -> {
             List<String> known = outbox.channels();
             warnIfUnknown(channel, known);
-            if (suitsParkedEvents()) {
-                nameParked(channel, known, "--channel");
+            if (suitsParkedEvents() && !criteria().includesParked()) {
+                nameParked(channel, known, "--include-parked or ");
             }
         });
         if (criteria().hasIdWithoutTenant() && outbox.hasTenants()) {
@@ -89,30 +94,37 @@ abstract class DatabaseCommand extends BaseCommand {
         }
         int exitCode = run(operations, isJson() ? new JsonReport(out()) : new TableReport(out()));
         if (exitCode == Outboxctl.NOT_DONE) {
-            aggregateChannel().ifPresent(channel -> nameParked(channel, outbox.channels(), "the channel"));
+            aggregateChannel().ifPresent(channel -> nameParked(channel, outbox.channels(), ""));
         }
         return exitCode;
     }
 
     /** Only a warning: a channel can have events before a relay registers it. */
     private void warnIfUnknown(String channel, List<String> known) {
-        if (!known.contains(channel)) {
+        boolean parked = suitsParkedEvents() || criteria().includesParked();
+        if (!known.contains(channel) && (!parked || parkedFor(channel, known).isEmpty())) {
             tell(Texts.lines("outboxctl: no relay has registered the channel '" + channel + "'. Known channels: "
                     + (known.isEmpty() ? "none" : String.join(", ", known)) + "."));
         }
     }
 
-    private void nameParked(String channel, List<String> known, String argument) {
-        List<String> parked = known.stream()
-                .filter(name -> !name.equals(channel)
-                        && ParkingChannel.parse(name)
-                                .filter(parts -> parts.isOf(channel))
-                                .isPresent())
-                .toList();
-        if (!parked.isEmpty()) {
-            tell(Texts.lines("outboxctl: this does not include parked events. For those, use " + argument + " "
-                    + String.join(" or ", parked) + "."));
+    private void nameParked(String channel, List<String> known, String alternative) {
+        List<String> consumers = parkedFor(channel, known);
+        if (!consumers.isEmpty()) {
+            tell(Texts.lines(
+                    "outboxctl: this does not include the events that are parked for a consumer. For those, add "
+                            + alternative + "--consumer " + String.join(" or ", consumers) + "."));
         }
+    }
+
+    /** The consumers that park a channel's events. */
+    private static List<String> parkedFor(String channel, List<String> known) {
+        return known.stream()
+                .filter(name -> !name.equals(channel))
+                .flatMap(name -> ParkingChannel.parse(name).stream())
+                .filter(parts -> parts.isOf(channel))
+                .map(ParkingChannel::consumer)
+                .toList();
     }
 
     private String actor() {

@@ -37,9 +37,17 @@ final class FindCommand extends DatabaseCommand {
         return true;
     }
 
+    /** A script's JSON keeps its rows. The history has each parked event a second time. */
+    @Override
+    void check() {
+        if (!isJson() && state != EventState.PUBLISHED) {
+            criteria.includeParked();
+        }
+    }
+
     @Override
     int run(OutboxOperations operations, Report report) {
-        report.page(Names.of(state), operations.find(criteria.in(state), limit, Optional.ofNullable(after)));
+        report.page(Names.of(state), inspection().events(criteria.in(state), limit, Optional.ofNullable(after)));
         return 0;
     }
 }

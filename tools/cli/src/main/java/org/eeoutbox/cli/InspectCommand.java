@@ -44,8 +44,11 @@ final class InspectCommand extends DatabaseCommand {
     @Option(names = "--tenant", paramLabel = "NAME", description = "The tenant of the aggregate or event.")
     private @Nullable String tenant;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Show an aggregate's N newest events. Default: 50.")
+    @Option(names = "--limit", paramLabel = "N", description = "Events on one page. Default: 50.")
     private int limit = 50;
+
+    @Option(names = "--after", paramLabel = "CURSOR", description = "Continue from the previous page's cursor.")
+    private @Nullable String after;
 
     @Option(names = "--stack-traces", description = "Print whole stack traces. JSON always has them.")
     private boolean stackTraces;
@@ -92,7 +95,9 @@ final class InspectCommand extends DatabaseCommand {
     private Result result(List<AggregateRef> matches, List<EventView> events, SearchResult found) {
         return new Result(
                 matches,
-                matches.size() == 1 ? Optional.of(inspection().aggregate(matches.get(0), limit)) : Optional.empty(),
+                matches.size() == 1
+                        ? Optional.of(inspection().aggregate(matches.get(0), limit, Optional.ofNullable(after)))
+                        : Optional.empty(),
                 events,
                 found.notes());
     }

@@ -9,13 +9,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
-import org.eeoutbox.operations.EventPage;
-import org.eeoutbox.operations.EventView;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 
 /** One JSON object on one line. What is absent is null; times are ISO 8601 in UTC. */
@@ -31,36 +32,32 @@ final class JsonReport implements Report {
     }
 
     @Override
-    public void page(String kind, EventPage page) {
+    public void page(String kind, Page<ListedEvent> page) {
         JsonArrayBuilder events = Json.createArrayBuilder();
-        page.events().forEach(event -> events.add(event(event)));
+        page.items().forEach(event -> events.add(listed(event)));
         print(Json.createObjectBuilder()
                 .add("events", events)
                 .add("next", page.next().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL)));
     }
 
     @Override
-    public void details(
-            EventDetails details,
-            List<ParkedEvent> parked,
-            Optional<String> stackTrace,
-            Optional<EventView> view,
-            Optional<EventContent> content) {
+    public void details(Finder.Found found, Optional<EventContent> content) {
+        EventDetails details = found.details();
         JsonArrayBuilder copies = Json.createArrayBuilder();
         JsonValue own = JsonValue.NULL;
-        for (ParkedEvent each : parked) {
+        for (ParkedEvent each : found.parked()) {
             if (each.event().id().equals(details.event().id())) {
                 own = parked(each).build();
             } else {
                 copies.add(parked(each));
             }
         }
-        JsonObjectBuilder json = event(details.event())
+        JsonObjectBuilder json = listed(found.listed())
                 .add("block", details.block().map(JsonReport::block).orElse(JsonValue.NULL))
                 .add("parked", own)
                 .add("copies", copies)
-                .add("stackTrace", ViewJson.text(stackTrace))
-                .add("view", ViewJson.nullable(view, ViewJson::event));
+                .add("stackTrace", ViewJson.text(found.stackTrace()))
+                .add("view", ViewJson.nullable(found.view(), ViewJson::event));
         content.ifPresent(carried -> json.add("content", content(carried)));
         print(json);
     }
@@ -82,6 +79,15 @@ final class JsonReport implements Report {
                 .add("matched", outcome.matched())
                 .add("done", outcome.done())
                 .add("passedOver", passedOver));
+    }
+
+    private static JsonObjectBuilder listed(ListedEvent event) {
+        return event(event.stored())
+                .add("eventId", event.eventId())
+                .add(
+                        "eventSequence",
+                        ViewJson.nullable(event.eventSequence().stream().boxed().findAny(), Json::createValue))
+                .add("consumer", ViewJson.text(event.consumer()));
     }
 
     static JsonObjectBuilder event(EventInfo event) {

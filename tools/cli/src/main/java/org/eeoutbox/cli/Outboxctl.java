@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
@@ -128,13 +129,18 @@ public final class Outboxctl {
         return line;
     }
 
-    private static UUID id(String text) {
+    static UUID id(String text) {
+        return uuid(text)
+                .orElseThrow(() -> new TypeConversionException("'" + text + "' is not an event ID; 'outboxctl find'"
+                        + " lists them, and 'outboxctl inspect' also takes an aggregate's ID. Another producer's ID"
+                        + " needs --consumer, or 'outboxctl show --original-id'"));
+    }
+
+    static Optional<UUID> uuid(String text) {
         try {
-            return UUID.fromString(withHyphens(text));
+            return Optional.of(UUID.fromString(withHyphens(text)));
         } catch (IllegalArgumentException e) {
-            throw new TypeConversionException("'" + text + "' is not an event ID; 'outboxctl find' lists them,"
-                    + " and 'outboxctl inspect' also takes an aggregate's ID. For another producer's ID, use"
-                    + " 'outboxctl show --original-id'");
+            return Optional.empty();
         }
     }
 
@@ -171,8 +177,9 @@ public final class Outboxctl {
             command.getErr().println("outboxctl: " + hint + Texts.lines(e.getMessage()));
             return DATABASE;
         }
-        if (e instanceof OutboxException) {
-            return refuse(command, e.getMessage());
+        if (e instanceof OutboxException || e instanceof TypeConversionException) {
+            List<String> arguments = command.getParseResult().originalArgs();
+            return refuse(command, Secrets.hideArguments(e.getMessage(), arguments));
         }
         command.getErr().println("outboxctl: internal error: " + Texts.lines(e.toString()));
         e.printStackTrace(command.getErr());

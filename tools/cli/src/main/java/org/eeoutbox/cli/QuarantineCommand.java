@@ -18,8 +18,11 @@ import picocli.CommandLine.Parameters;
 /** A decision about quarantined events: about some by their ids, or about many by criteria. */
 abstract class QuarantineCommand extends ChangeCommand {
 
-    @Parameters(paramLabel = "ID", arity = "0..*", description = "Event IDs. Alternatively use filters or --all.")
-    private List<UUID> ids = new ArrayList<>();
+    @Parameters(
+            paramLabel = "ID",
+            arity = "0..*",
+            description = "Event IDs, with --consumer if they are parked. Alternatively use filters or --all.")
+    private List<String> ids = new ArrayList<>();
 
     @Mixin
     private CriteriaOptions criteria;
@@ -49,7 +52,10 @@ abstract class QuarantineCommand extends ChangeCommand {
     @Override
     void check() {
         super.check();
-        int ways = (ids.isEmpty() ? 0 : 1) + (criteria.isEmpty() ? 0 : 1) + (all ? 1 : 0);
+        ids.forEach(id -> ConsumerOption.check(id, criteria.consumer()));
+        boolean filtered =
+                !criteria.isEmpty() || (isBulk() && criteria.consumer().isPresent());
+        int ways = (ids.isEmpty() ? 0 : 1) + (filtered ? 1 : 0) + (all ? 1 : 0);
         if (ways != 1) {
             throw bad("select events with exactly one of: IDs, filters such as --channel, or --all");
         }
@@ -60,9 +66,12 @@ abstract class QuarantineCommand extends ChangeCommand {
         if (isBulk()) {
             return report(report, many(operations, criteria.in(EventState.QUARANTINED), intent, this::progress));
         }
+        List<UUID> rows = ids.stream()
+                .map(id -> ConsumerOption.row(finder(operations), id, criteria.consumer()))
+                .toList();
         List<Outcome> outcomes = new ArrayList<>();
         try {
-            ids.forEach(id -> outcomes.add(one(operations, id, intent)));
+            rows.forEach(id -> outcomes.add(one(operations, id, intent)));
         } catch (OutboxException e) {
             report(report, outcomes);
             tell("outboxctl: stopped at event " + ids.get(outcomes.size()));

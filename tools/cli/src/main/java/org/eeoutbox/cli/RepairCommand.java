@@ -30,7 +30,10 @@ final class RepairCommand extends ChangeCommand {
     private static final int MAX_MIB = 256;
 
     @Parameters(paramLabel = "ID", description = "Event ID.")
-    private UUID id;
+    private String event;
+
+    @Mixin
+    private ConsumerOption consumer;
 
     @ArgGroup
     private Payload payload = new Payload();
@@ -88,6 +91,7 @@ final class RepairCommand extends ChangeCommand {
     @Override
     void check() {
         super.check();
+        ConsumerOption.check(event, consumer.name());
         boolean payloadGiven = payload.file != null || payload.tombstone;
         boolean headersGiven = headers.changed != null || headers.named != null || headers.none;
         if (!payloadGiven && !headersGiven) {
@@ -107,8 +111,9 @@ final class RepairCommand extends ChangeCommand {
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
+        UUID id = ConsumerOption.row(finder(operations), event, consumer.name());
         try {
-            return report(report, List.of(operations.repair(id, repair(operations), intent)));
+            return report(report, List.of(operations.repair(id, repair(operations, id), intent)));
         } catch (OutOfMemoryError e) {
             throw bad("the payload may have up to " + MAX_MIB + " MiB, and needs several times its size in memory: "
                     + Outboxctl.heapAdvice());
@@ -121,19 +126,19 @@ final class RepairCommand extends ChangeCommand {
         }
     }
 
-    private Repair repair(OutboxOperations operations) {
+    private Repair repair(OutboxOperations operations, UUID id) {
         Map<String, String> all = headers.none ? Map.of() : headers.named;
         Map<String, String> changes = headers.changed == null ? Map.of() : headers.changed;
         if (payload.file == null && !payload.tombstone) {
             return all == null ? Repair.headerChanges(changes) : Repair.headers(all);
         }
-        Repair repair = payload.tombstone ? Repair.tombstone() : Repair.payload(converted(operations));
+        Repair repair = payload.tombstone ? Repair.tombstone() : Repair.payload(converted(operations, id));
         repair = contentType == null ? repair : repair.withContentType(contentType);
         return all == null ? repair.withHeaderChanges(changes) : repair.withHeaders(all);
     }
 
     /** For an unknown event the repair itself reports and audits the failure. */
-    private byte[] converted(OutboxOperations operations) {
+    private byte[] converted(OutboxOperations operations, UUID id) {
         byte[] file = read();
         return operations
                 .content(id)

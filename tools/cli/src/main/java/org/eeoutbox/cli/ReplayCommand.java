@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "replay",
         description = "Publish events from the history again, with the same IDs. Needs --from, --until and --yes."
-                + " Events that were parked for a consumer need --channel CHANNEL@CONSUMER.",
+                + " Events that were parked for a consumer need --consumer.",
         usageHelpAutoWidth = true)
 final class ReplayCommand extends ChangeCommand {
 

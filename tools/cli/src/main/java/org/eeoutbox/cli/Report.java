@@ -2,26 +2,19 @@ package org.eeoutbox.cli;
 
 import java.util.List;
 import java.util.Optional;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
-import org.eeoutbox.operations.EventDetails;
-import org.eeoutbox.operations.EventPage;
-import org.eeoutbox.operations.EventView;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Outcome;
-import org.eeoutbox.operations.ParkedEvent;
+import org.eeoutbox.operations.Page;
 
 /** How results are written to standard output. */
 interface Report {
 
-    void page(String kind, EventPage page);
+    void page(String kind, Page<ListedEvent> page);
 
-    /** For a parked copy, {@code view} describes its original. */
-    void details(
-            EventDetails details,
-            List<ParkedEvent> parked,
-            Optional<String> stackTrace,
-            Optional<EventView> view,
-            Optional<EventContent> content);
+    void details(Finder.Found found, Optional<EventContent> content);
 
     void outcomes(List<Outcome> outcomes, boolean dryRun);
 

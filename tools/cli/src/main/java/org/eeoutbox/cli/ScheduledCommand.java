@@ -35,7 +35,7 @@ final class ScheduledCommand extends DatabaseCommand {
     int run(OutboxOperations operations, Report report) {
         report.page(
                 "scheduled",
-                operations.find(criteria.in(EventState.WAITING).scheduled(), limit, Optional.ofNullable(after)));
+                inspection().events(criteria.in(EventState.WAITING).scheduled(), limit, Optional.ofNullable(after)));
         return 0;
     }
 }

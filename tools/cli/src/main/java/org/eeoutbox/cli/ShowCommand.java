@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
         usageHelpAutoWidth = true)
 final class ShowCommand extends DatabaseCommand {
 
-    @Parameters(
-            paramLabel = "ID",
-            arity = "0..1",
-            description = "Event ID. That of a received event finds its parked copies.")
-    private UUID id;
+    @Parameters(paramLabel = "ID", arity = "0..1", description = "Event ID.")
+    private String id;
+
+    @Mixin
+    private ConsumerOption consumer;
 
     @Option(
             names = "--original-id",
@@ -54,6 +54,9 @@ final class ShowCommand extends DatabaseCommand {
         if ((id == null) == (originalId == null)) {
             throw bad("give either ID or --original-id");
         }
+        if (id != null) {
+            ConsumerOption.check(id, consumer.name());
+        }
         if (decrypt && payloadFile == null) {
             throw bad("--decrypt needs --payload-file, so that clear text stays out of terminals and logs");
         }
@@ -64,9 +67,15 @@ final class ShowCommand extends DatabaseCommand {
 
     @Override
     int run(OutboxOperations operations, Report report) {
-        String asked = id == null ? originalId : id.toString();
-        Finder.Found event = new Finder(operations, inspection())
-                .event(Optional.ofNullable(id), asked, e -> "the event's consumers are unknown. " + e.getMessage())
+        Finder finder = finder(operations);
+        String asked = id == null ? originalId : id;
+        Optional<UUID> row = id == null && consumer.name().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ConsumerOption.row(finder, asked, consumer.name()));
+        Finder.Found event = finder.event(
+                        row,
+                        row.map(UUID::toString).orElse(asked),
+                        e -> "the event's consumers are unknown. " + e.getMessage())
                 .orElse(null);
         boolean wanted = payload || payloadFile != null;
         Optional<EventContent> content = wanted && event != null
@@ -85,12 +94,7 @@ final class ShowCommand extends DatabaseCommand {
             bytes.ifPresent(this::write);
         }
         event.notes().forEach(note -> tell("outboxctl: " + Texts.lines(note)));
-        report.details(
-                event.details(),
-                event.parked(),
-                event.stackTrace(),
-                event.view(),
-                payload ? content.map(found -> printable(found, report)) : Optional.empty());
+        report.details(event, payload ? content.map(found -> printable(found, report)) : Optional.empty());
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
                     "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");

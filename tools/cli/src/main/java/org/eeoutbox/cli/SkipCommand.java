@@ -1,6 +1,5 @@
 package org.eeoutbox.cli;
 
-import java.util.UUID;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -17,7 +16,13 @@ import picocli.CommandLine.Parameters;
 final class SkipCommand extends AggregateCommand {
 
     @Parameters(index = "3", paramLabel = "EVENT", description = "ID of the blocking event.")
-    private UUID event;
+    private String event;
+
+    @Override
+    void check() {
+        super.check();
+        ConsumerOption.check(event, consumer());
+    }
 
     @Override
     boolean needsYes() {
@@ -26,6 +31,6 @@ final class SkipCommand extends AggregateCommand {
 
     @Override
     Outcome decide(OutboxOperations operations, AggregateKey aggregate, Intent intent) {
-        return operations.skip(aggregate, event, intent);
+        return operations.skip(aggregate, ConsumerOption.row(finder(operations), event, consumer()), intent);
     }
 }

@@ -4,25 +4,29 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
-import org.eeoutbox.operations.EventPage;
-import org.eeoutbox.operations.EventView;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 
 /** Text for people. */
 final class TableReport implements Report {
 
     private static final int LONGEST_CELL = 60;
+    private static final int LONGEST_ID = 255;
     // A consumer's error begins with its method and the exception's class. As the last column, it shifts no other.
     private static final int LONGEST_ERROR = 200;
 
-    private static final List<String> HEADER =
-            List.of("ID", "CHANNEL", "AGGREGATE", "SEQUENCE", "TYPE", "SINCE", "WAITING", "ATTEMPTS", "ERROR");
+    private static final List<String> HEADER = List.of(
+            "ID", "CHANNEL", "CONSUMER", "AGGREGATE", "SEQUENCE", "TYPE", "SINCE", "WAITING", "ATTEMPTS", "ERROR");
 
     private final PrintWriter out;
 
@@ -31,16 +35,20 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void page(String kind, EventPage page) {
-        if (page.events().isEmpty()) {
+    public void page(String kind, Page<ListedEvent> page) {
+        if (page.items().isEmpty()) {
             out.println("No " + kind + " events.");
             return;
         }
         boolean tenants =
-                page.events().stream().anyMatch(event -> event.tenant().isPresent());
+                page.items().stream().anyMatch(event -> event.stored().tenant().isPresent());
         List<List<String>> rows = new ArrayList<>(List.of(tenants ? withTenant(HEADER, "TENANT") : HEADER));
-        for (EventInfo event : page.events()) {
-            rows.add(tenants ? withTenant(row(event), cell(event.tenant().orElse(""))) : row(event));
+        for (ListedEvent event : page.items()) {
+            rows.add(
+                    tenants
+                            ? withTenant(
+                                    row(event), cell(event.stored().tenant().orElse("")))
+                            : row(event));
         }
         table(rows);
         page.next().ifPresent(next -> out.println("Next page: --after " + next));
@@ -52,12 +60,14 @@ final class TableReport implements Report {
         return cells;
     }
 
-    private static List<String> row(EventInfo event) {
+    private static List<String> row(ListedEvent listed) {
+        EventInfo event = listed.stored();
         return List.of(
-                event.id().toString(),
-                cell(event.aggregate().channel()),
+                Texts.cell(listed.eventId(), LONGEST_ID),
+                cell(listed.channel()),
+                cell(listed.consumer().orElse("")),
                 cell(event.aggregate().type() + " " + event.plainAggregateId()),
-                sequence(event),
+                sequence(listed),
                 cell(event.type()),
                 event.since().toString(),
                 event.waiting().map(waiting -> cell(waiting(waiting))).orElse(""),
@@ -75,8 +85,8 @@ final class TableReport implements Report {
         return Texts.cell(text, LONGEST_CELL);
     }
 
-    private static String sequence(EventInfo event) {
-        return event.sequence().isPresent() ? "" + event.sequence().getAsLong() : "";
+    private static String sequence(ListedEvent event) {
+        return event.eventSequence().isPresent() ? "" + event.eventSequence().getAsLong() : "";
     }
 
     private static String waiting(EventInfo.Waiting waiting) {
@@ -104,21 +114,20 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void details(
-            EventDetails details,
-            List<ParkedEvent> parked,
-            Optional<String> stackTrace,
-            Optional<EventView> view,
-            Optional<EventContent> content) {
-        EventInfo event = details.event();
-        line("event", event.id().toString());
+    public void details(Finder.Found found, Optional<EventContent> content) {
+        ListedEvent listed = found.listed();
+        EventInfo event = found.details().event();
+        AggregateKey stored = event.aggregate();
+        boolean isCopy = !listed.channel().equals(stored.channel());
+        line("event", listed.eventId());
+        listed.consumer().ifPresent(consumer -> line("consumer", consumer));
         line("state", Names.of(event.state()) + " since " + event.since());
         event.tenant().ifPresent(tenant -> line("tenant", tenant));
-        line("aggregate", event.aggregate().toString());
-        parked.forEach(each -> parked(event, each));
-        line("sequence", event.sequence().isPresent() ? sequence(event) : "none: unordered");
+        line("aggregate", new AggregateKey(listed.channel(), stored.type(), stored.id()).toString());
+        String withoutSequence = isCopy ? "none known" : "none: unordered";
+        line("sequence", listed.eventSequence().isPresent() ? sequence(listed) : withoutSequence);
         line("type", event.type() + ", version " + event.version());
-        line("occurred", event.occurredAt().toString());
+        line(isCopy ? "parked" : "occurred", event.occurredAt().toString());
         line(
                 "payload",
                 event.payloadBytes().isPresent() ? event.payloadBytes().getAsInt() + " bytes" : "none: a tombstone");
@@ -127,32 +136,30 @@ final class TableReport implements Report {
             line("attempts", "" + failure.attempts());
             line(event.hasFailed() ? "error" : "note", problem(event, failure));
         });
-        stackTrace.ifPresent(trace -> line("trace", trace.strip().replace("\r\n", "\n")));
-        details.block().ifPresent(block -> line("block", block(event, block)));
-        view.ifPresent(found -> {
+        found.stackTrace().ifPresent(trace -> line("trace", trace.strip().replace("\r\n", "\n")));
+        found.details().block().ifPresent(block -> line("block", block(event, block, isCopy)));
+        for (ParkedEvent parked : found.parked()) {
+            EventInfo copy = parked.event();
+            line("copy", copy.id() + " on " + copy.aggregate().channel() + " is " + Names.of(copy.state()));
+        }
+        found.view().ifPresent(view -> {
             out.println("consumers");
-            new ViewText(out, false).consumers(found);
+            new ViewText(out, false).consumers(view, Map.of());
         });
         content.ifPresent(this::content);
     }
 
-    private void parked(EventInfo shown, ParkedEvent parked) {
-        String whose = "for the consumer " + parked.consumer() + " of the channel " + parked.channel();
-        if (parked.event().id().equals(shown.id())) {
-            line("parked", whose);
-            line("original", parked.originalId().orElse("a record without an ID"));
-        } else {
-            line("copy", parked.event().id() + " is " + Names.of(parked.event().state()) + " " + whose);
+    /** A block among copies has their IDs and their count of sequences. */
+    private static String block(EventInfo event, EventDetails.Block block, boolean isCopy) {
+        String other = (isCopy ? "the parked copy " : "event ") + block.eventId();
+        String which = (block.eventId().equals(event.id()) ? "this event" : other) + " since " + block.since();
+        if (block.held()) {
+            return "the aggregate is blocked by " + which + "; " + block.waiting() + " events wait behind it";
         }
-    }
-
-    private static String block(EventInfo event, EventDetails.Block block) {
-        String which = block.eventId().equals(event.id()) ? "this event" : "event " + block.eventId();
-        return block.held()
-                ? "the aggregate is blocked by " + which + " since " + block.since() + "; " + block.waiting()
-                        + " events wait behind it"
-                : "the aggregate has skipped " + which + " since " + block.since()
-                        + "; the next event will name sequence " + block.previousSequence() + " as its predecessor";
+        return "the aggregate has skipped " + which
+                + (isCopy
+                        ? ""
+                        : "; the next event will name sequence " + block.previousSequence() + " as its predecessor");
     }
 
     private void content(EventContent content) {

@@ -104,7 +104,10 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
     }
 
     private static String findCause(ChannelStatus channel) {
-        String find = "'outboxctl find --channel " + channel.name();
+        String find = "'outboxctl find --channel " + incoming(channel.name())
+                + ParkingChannel.parse(channel.name())
+                        .map(parked -> " --consumer " + parked.consumer())
+                        .orElse("");
         return channel.quarantined().value() > 0
                 ? find + "' shows the cause. Fix it and republish the events, or repair, skip or discard them."
                 : find + " --state waiting' shows the cause. Once that is fixed, the events go on by themselves.";

@@ -5,6 +5,7 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.eeoutbox.operations.AggregateRef;
@@ -41,10 +42,32 @@ final class ViewJson {
         return name(view.aggregate())
                 .add("events", array(view.events(), ViewJson::event))
                 .add("truncated", view.truncated())
+                .add("next", text(view.next()))
+                .add(
+                        "total",
+                        Json.createObjectBuilder()
+                                .add("value", view.total().value())
+                                .add("capped", view.total().capped()))
+                .add("summary", array(view.summary(), ViewJson::summary))
+                .add("blockers", array(view.blockers(), Json::createValue))
                 .add("actions", array(view.actions(), ViewJson::action))
                 .add("progress", array(view.progress(), ViewJson::progress))
                 .add("notes", array(view.notes(), Json::createValue))
                 .build();
+    }
+
+    private static JsonValue summary(AggregateView.Summary summary) {
+        return Json.createObjectBuilder()
+                .add("consumer", text(summary.consumer()))
+                .add("states", counts(summary.states()))
+                .add("reprocessing", counts(summary.reprocessing()))
+                .build();
+    }
+
+    private static JsonObjectBuilder counts(Map<String, Integer> counts) {
+        JsonObjectBuilder json = Json.createObjectBuilder();
+        counts.forEach(json::add);
+        return json;
     }
 
     private static JsonValue progress(AggregateView.Progress progress) {

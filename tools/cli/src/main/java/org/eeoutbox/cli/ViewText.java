@@ -3,11 +3,15 @@ package org.eeoutbox.cli;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
@@ -32,7 +36,7 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         result.aggregate().ifPresent(this::aggregate);
         for (EventView event : result.events()) {
             line("", event.aggregate().map(ViewText::name).orElse("Unknown aggregate"));
-            event(event);
+            event(event, Map.of());
         }
         Stream.concat(result.notes().stream(), result.aggregate().stream().flatMap(view -> view.notes().stream()))
                 .distinct()
@@ -40,9 +44,12 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
     }
 
     private void aggregate(AggregateView view) {
-        int count = view.events().size();
-        String total = count + (count == 1 ? " event" : " events") + " in this database";
-        line("", name(view.aggregate()) + ": " + (view.truncated() ? "showing " + count + " of its events" : total));
+        String events = view.total().value() == 1 ? " event" : " events";
+        line("", name(view.aggregate()) + ": " + view.total() + events + " in this database");
+        for (AggregateView.Summary summary : view.summary()) {
+            String again = summary.reprocessing().isEmpty() ? "" : "; reprocessing: " + counts(summary.reprocessing());
+            line(EVENT, summary.consumer().orElse("no known consumer") + ": " + counts(summary.states()) + again);
+        }
         for (AggregateView.Progress progress : view.progress()) {
             line(
                     EVENT,
@@ -50,14 +57,28 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
                             + " on " + progress.seenOn() + ". That does not show which events it has processed.");
         }
         view.actions().forEach(entry -> action(EVENT, entry));
-        view.events().forEach(this::event);
+        Map<UUID, String> originals = new HashMap<>();
+        for (EventView event : view.events()) {
+            event.consumers()
+                    .forEach(consumer -> consumer.copy().ifPresent(copy -> originals.put(copy.id(), event.id())));
+        }
+        Finder.blockersFirst(view).forEach(event -> event(event, originals));
         if (view.truncated()) {
             out.println();
-            out.println("There are older events. Raise --limit, or use 'outboxctl find'.");
+            out.println(view.next()
+                    .map("Next page: --after "::concat)
+                    .orElse("There are older events, which 'outboxctl find' lists."));
         }
     }
 
-    private void event(EventView event) {
+    private static String counts(Map<String, Integer> states) {
+        return states.entrySet().stream()
+                .map(state -> state.getValue() + " " + state.getKey())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** {@code originals} has the events' IDs by those of their parked copies, as far as they are known. */
+    private void event(EventView event, Map<UUID, String> originals) {
         String sequence = event.sequence().isPresent() ? "#" + event.sequence().getAsLong() + " " : "";
         out.println();
         line("", sequence + event.type().orElse("Event") + " " + event.id());
@@ -75,18 +96,19 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         event.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", id.toString()));
         event.stored().ifPresent(row -> row.failure().ifPresent(failure -> failure(failure, row.hasFailed())));
         trace(event.stackTrace());
-        consumers(event);
+        consumers(event, originals);
     }
 
     /** Each consumer with its actions, and then the event's other actions. */
-    void consumers(EventView event) {
+    void consumers(EventView event, Map<UUID, String> originals) {
         if (event.consumers().isEmpty()) {
             line(EVENT, "unknown: this database has no record of a consumer.");
         }
         for (ConsumerView consumer : event.consumers()) {
-            consumer(consumer.name(), consumer);
+            consumer(consumer.name(), consumer, originals);
             oldestFirst(consumer.actions()).forEach(entry -> action(CONSUMER, entry));
-            consumer.reprocessing().ifPresent(request -> consumer(consumer.name() + ", reprocessing", request));
+            consumer.reprocessing()
+                    .ifPresent(request -> consumer(consumer.name() + ", reprocessing", request, originals));
         }
         oldestFirst(event.actions())
                 .filter(entry -> event.consumers().stream()
@@ -98,7 +120,7 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         return IntStream.range(0, newestFirst.size()).mapToObj(i -> newestFirst.get(newestFirst.size() - 1 - i));
     }
 
-    private void consumer(String name, ConsumerView consumer) {
+    private void consumer(String name, ConsumerView consumer, Map<UUID, String> originals) {
         line(
                 EVENT,
                 name + ": " + Names.of(consumer.state())
@@ -106,7 +128,8 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         Optional<EventInfo> copy = consumer.copy();
         copy.ifPresent(row ->
                 field(CONSUMER, "copy", row.id() + " on " + row.aggregate().channel()));
-        consumer.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", id.toString()));
+        String unnamed = copy.isPresent() ? "the parked copy " : "";
+        consumer.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", originals.getOrDefault(id, unnamed + id)));
         // Without a copy, the error is the event's own, which has been printed.
         if (copy.isPresent()) {
             consumer.failure().ifPresent(failure -> failure(failure, copy.get().hasFailed()));

@@ -178,7 +178,7 @@ class InspectTest {
     }
 
     @Test
-    void aListThatIsCutClaimsNoTotal() throws SQLException {
+    void aListThatIsCutHasTheWholeTotal() throws SQLException {
         for (int sequence = 2; sequence <= 9; sequence++) {
             UUID id = new UUID(1, sequence);
             publish(id, "order");
@@ -186,10 +186,11 @@ class InspectTest {
         }
 
         assertThat(run("inspect", "42", "--limit", "3").out())
-                .startsWith("order 42: showing ")
-                .contains("There are older events.")
-                .doesNotContain("events in this database");
-        assertThat(run("inspect", "42", "--limit", "9").out()).startsWith("order 42: 9 events in this database");
+                .startsWith("order 42: 9 events in this database")
+                .contains("Next page: --after ");
+        assertThat(run("inspect", "42", "--limit", "9").out())
+                .startsWith("order 42: 9 events in this database")
+                .doesNotContain("Next page");
     }
 
     @Test

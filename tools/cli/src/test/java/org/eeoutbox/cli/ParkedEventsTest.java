@@ -52,9 +52,8 @@ class ParkedEventsTest {
     void showFindsTheCopyByEitherId() {
         for (String id : new String[] {ORIGINAL, COPY.toString(), "--original-id " + ORIGINAL}) {
             assertThat(run("show " + id).out())
-                    .contains("event      " + COPY)
-                    .contains("parked     for the consumer billing of the channel orders")
-                    .contains("original   " + ORIGINAL);
+                    .contains("event      " + ORIGINAL, "consumer   billing")
+                    .contains("copy       " + COPY + " on orders@billing");
         }
         assertThat(run("show --output json " + ORIGINAL)
                         .json()
@@ -67,7 +66,7 @@ class ParkedEventsTest {
 
     @Test
     void everyChangeAppliesToAParkedEvent() throws SQLException {
-        assertThat(run("find --state waiting --channel orders@billing").out()).contains(COPY.toString());
+        assertThat(run("find --state waiting --channel orders@billing").out()).contains(ORIGINAL);
         change("pause orders@billing");
         change("resume orders@billing");
         change("release orders@billing order ann");
@@ -135,13 +134,14 @@ class ParkedEventsTest {
     @Test
     void aFilterOnTheOriginalsChannelNamesTheParkedOne() {
         assertThat(run("republish --channel orders --reason r --dry-run").err())
-                .contains("use --channel orders@billing.");
-        assertThat(run("find --channel orders").err()).contains("use --channel orders@billing.");
+                .contains("add --include-parked or --consumer billing.");
+        assertThat(run("find --channel orders --output json").err()).contains("--consumer billing.");
+        assertThat(run("find --channel orders").err()).isEmpty();
         assertThat(run("find --channel orders@billing").err()).isEmpty();
         assertThat(run("replay --channel orders --from 2026-01-01 --until now --reason r --dry-run")
                         .err())
                 .contains("no relay has registered")
-                .doesNotContain("use --channel");
+                .doesNotContain("--consumer");
     }
 
     @Test
@@ -149,7 +149,7 @@ class ParkedEventsTest {
         for (String command : new String[] {"release orders order ann", "skip --yes orders order ann " + COPY}) {
             Answer answer = run(command + " --reason r");
             assertThat(answer.exitCode()).isEqualTo(1);
-            assertThat(answer.err()).contains("use the channel orders@billing.");
+            assertThat(answer.err()).contains("add --consumer billing.");
         }
     }
 
@@ -206,7 +206,10 @@ class ParkedEventsTest {
         Answer poison = run("doctor");
         assertThat(poison.exitCode()).isEqualTo(1);
         assertThat(poison.out())
-                .contains("Quarantined events: 1", "consumer 'billing'", "'outboxctl find --channel orders@billing'")
+                .contains(
+                        "Quarantined events: 1",
+                        "consumer 'billing'",
+                        "'outboxctl find --channel orders --consumer billing'")
                 .doesNotContain("renamed", "first discard", "on-failure", "tenant");
 
         sql.update("UPDATE outbox_consumer SET seen_at = DATEADD(HOUR, -1, NOW())");

@@ -116,7 +116,9 @@ class UpgradePagesIT {
     }
 
     private void offerAConsumer() throws SQLException {
-        database.sql(APPLICATION, "INSERT INTO outbox_consumer VALUES ('orders', 'billing', TRUE, now())");
+        database.sql(
+                APPLICATION,
+                "INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at) VALUES ('orders', 'billing', TRUE, now())");
     }
 
     private void prepareTheRollback() throws SQLException {

@@ -5,21 +5,24 @@ import java.util.Set;
 
 /** What operators can do. Each action needs a reason and is audited. */
 enum Action implements Route {
-    REVEAL("Show payload", "id", "Shows the payload and headers. The audit log records that you saw them."),
+    REVEAL("Show payload", "id consumer", "Shows the payload and headers. The audit log records that you saw them."),
     REPAIR(
             "Repair",
-            "id payload encoding contentType headers",
+            "id consumer payload encoding contentType headers",
             "Replaces the event's content. You see the stored content first, which the audit log records."),
-    REPUBLISH("Republish", "id", "Retries the event with fresh attempts. The events that it blocks follow in order."),
+    REPUBLISH(
+            "Republish",
+            "id consumer",
+            "Retries the event with fresh attempts. The events that it blocks follow in order."),
     DISCARD(
             "Discard",
-            "id",
-            "Deletes the event, or one consumer's parked copy of it. Consumers that have processed it keep their effect."
+            "id consumer",
+            "Deletes the event. If it is parked, only that consumer loses it. Consumers that have processed it keep their effect."
                     + " The events that it blocks continue."),
-    RELEASE("Retry now", AGGREGATE, "Retries the event that blocks this aggregate, without waiting."),
+    RELEASE("Retry now", AGGREGATE + " consumer", "Retries the event that blocks this aggregate, without waiting."),
     SKIP(
             "Skip",
-            AGGREGATE + " id",
+            AGGREGATE + " id consumer",
             "Continues the aggregate without this event, which is kept in quarantine. If you republish it later, it arrives out of order."),
     PAUSE("Pause", "channel", "Stops publishing on all nodes. New events are still stored."),
     RESUME("Resume", "channel", "Restarts publishing on all nodes."),
@@ -29,10 +32,12 @@ enum Action implements Route {
             "Stops the calls of this consumer on all nodes. Its events are kept, and use no attempts."),
     RESUME_CONSUMER("Resume consumer", "channel consumer", "Restarts the calls of this consumer on all nodes."),
     REPUBLISH_ALL(
-            "Republish all", FILTERS + " all", "Retries the matching quarantined events. Remove the cause first."),
+            "Republish all",
+            FILTERS + " includeParked all",
+            "Retries the matching quarantined events. Remove the cause first."),
     DISCARD_ALL(
             "Discard all",
-            FILTERS + " all",
+            FILTERS + " includeParked all",
             "Deletes the matching quarantined events. Consumers that have processed one keep their effect."),
     REPUBLISH_SELECTED(
             "Republish selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
@@ -43,7 +48,7 @@ enum Action implements Route {
     REPLAY(
             "Replay",
             FILTERS,
-            "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them. Parked events are left out unless you filter by their channel."),
+            "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them. Parked events are left out unless you filter by their consumer."),
     REPROCESS(
             "Reprocess",
             "id consumer",
@@ -74,6 +79,11 @@ enum Action implements Route {
     @Override
     public List<String> parameters() {
         return Route.names(parameters + (this == REVEAL ? " reason" : " reason dryRun") + " store");
+    }
+
+    /** Whether a consumer among the parameters chooses the row of an event, or the queue of an aggregate. */
+    boolean actsOnRow() {
+        return Set.of(REVEAL, REPAIR, REPUBLISH, DISCARD, RELEASE, SKIP).contains(this);
     }
 
     boolean isBulk() {

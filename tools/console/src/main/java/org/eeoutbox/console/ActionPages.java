@@ -1,9 +1,13 @@
 package org.eeoutbox.console;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.ListedEvent;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
 record ActionPages(Backend backend, HtmlResponse html, Action action) {
@@ -11,7 +15,9 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
     /** URL encoding can triple it, and it must still fit into a request. */
     private static final int MAX_EDITABLE = RequestReader.MAX_BODY / 4;
 
-    void ask(Parameters in) {
+    /** The form names the row, so that a reload is recognised although that row is gone. */
+    void ask(Parameters given) {
+        Parameters in = ofRow(given);
         describe(in);
         stampForms();
         lookUpEvent(in);
@@ -19,7 +25,8 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
     }
 
     /** {@code shownAt} is empty if a script has built the request without a form. */
-    void submit(Parameters given, Optional<Instant> shownAt) {
+    void submit(Parameters sent, Optional<Instant> shownAt) {
+        Parameters given = ofRow(sent);
         describe(given);
         try {
             Optional<AuditEntry> earlier =
@@ -81,14 +88,31 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
         html.finish(200, "content");
     }
 
+    private Parameters ofRow(Parameters in) {
+        return action.actsOnRow() ? new Queries(backend).ofRow(in) : in;
+    }
+
+    private static Parameters target(Parameters in) {
+        return in.only("id " + Route.FILTERS + " includeParked");
+    }
+
     private void lookUpEvent(Parameters in) {
         if (action.parameters().contains("id")) {
-            html.put(
-                    "event",
-                    backend.operations
-                            .show(in.id())
-                            .orElseThrow(() -> HttpError.noEvent(in.id()))
-                            .event());
+            EventInfo row = backend.operations
+                    .show(in.id())
+                    .orElseThrow(() -> HttpError.noEvent(in.id()))
+                    .event();
+            ListedEvent listed = new Queries(backend).finder().listed(row);
+            Map<String, String> target =
+                    new LinkedHashMap<>(target(in).with("id", listed.eventId()).values());
+            target.computeIfPresent(
+                    "channel", (name, stored) -> stored.equals(row.aggregate().channel()) ? listed.channel() : stored);
+            if (!listed.channel().equals(row.aggregate().channel())) {
+                listed.consumer().ifPresent(consumer -> target.putIfAbsent("consumer", consumer));
+            }
+            html.put("event", row);
+            html.put("listed", listed);
+            html.put("target", target);
         } else if (action.parameters().contains(Selection.FIELD)) {
             html.put("selected", Selection.of(backend.operations, in).events());
         }
@@ -96,7 +120,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
 
     /** The target travels in the form's URL, because browsers alter line breaks in fields. */
     private void describe(Parameters in) {
-        Parameters target = in.only("id consumer " + Route.FILTERS);
+        Parameters target = target(in);
         html.putInput(action, in);
         html.put("title", action.title);
         html.put("description", action.description);

@@ -32,12 +32,14 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
         Parameters parameters = new Parameters(RequestReader.json(exchange.request)).checkedFor(action);
         // A script's unset variable must neither widen the operation nor direct it elsewhere.
         parameters.values().keySet().stream()
-                .filter(name -> action.isBulk() || name.equals("store") || name.equals("tenant"))
+                .filter(name ->
+                        action.isBulk() || name.equals("store") || name.equals("tenant") || name.equals("consumer"))
                 .forEach(parameters::required);
         String type = action.isBulk() ? "application/x-ndjson" : JSON;
         boolean dryRun = parameters.flag("dryRun");
-        Record result = new Actions(backend.in(backend.storeFor(parameters)))
-                .run(action, parameters, progress -> report(type, progress, dryRun));
+        Backend store = backend.in(backend.storeFor(parameters));
+        Parameters in = action.actsOnRow() ? new Queries(store).ofRow(parameters) : parameters;
+        Record result = new Actions(store).run(action, in, progress -> report(type, progress, dryRun));
         if (result instanceof Content) {
             send(200, type, result);
         } else {

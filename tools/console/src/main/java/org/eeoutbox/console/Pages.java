@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
-import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.spi.Tenants;
 
 /** The HTML routes. */
@@ -40,29 +41,34 @@ final class Pages implements Frontend {
     private void show(Query query) {
         exchange.allow("GET", "HEAD");
         // A login's redirect may append parameters of its own.
-        Parameters in =
+        Parameters given =
                 new Parameters(RequestReader.query(exchange.request)).only(String.join(" ", query.parameters()));
         if (query == Query.SEARCH) {
-            search(in, 200);
+            search(given, 200);
             return;
         }
+        Parameters in = query == Query.EVENTS ? withParked(given) : given;
         Backend store = new StoreChoice(backend, html).choose(query, in);
         html.put("title", query.title);
         html.putInput(query, in);
         html.put("searched", in.state());
-        html.put("filters", in.only(Route.FILTERS).query());
-        html.put("listQuery", in.only("state id limit " + Route.FILTERS).query());
         html.put(
-                "longestQuery",
-                in.with("limit", "" + OutboxInspection.MAX_PAGE)
-                        .only("limit " + Route.FILTERS)
+                "filters",
+                in.only(Route.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))
                         .query());
+        html.put(
+                "listQuery",
+                in.only("state id limit includeParked " + Route.FILTERS).query());
         try {
             if (query == Query.EVENTS || query == Query.SCHEDULED) {
                 prepareList(query, store, in);
             }
-            Record result = new Queries(store).run(query, in);
+            Queries queries = new Queries(store);
+            Record result = query == Query.EVENTS ? queries.find(in.criteria(in.state()), in) : queries.run(query, in);
             html.putAll(result);
+            if (result instanceof AggregateView aggregate) {
+                html.put("events", Finder.blockersFirst(aggregate));
+            }
             if (result instanceof Queries.Channels overview) {
                 html.put("chartData", JsonText.write(overview));
                 html.put("dashboard", dashboards.put(storeName(in), overview));
@@ -101,6 +107,14 @@ final class Pages implements Frontend {
 
     private String storeName(Parameters in) {
         return backend.storeFor(in).orElse(Tenants.DEFAULT_STORE);
+    }
+
+    /** A list and its bulk actions include a channel's parked events. The history would have each of them twice. */
+    private static Parameters withParked(Parameters in) {
+        boolean implied = in.optional("channel").isPresent()
+                && in.only("consumer includeParked").values().isEmpty()
+                && in.state() != EventState.PUBLISHED;
+        return implied ? in.with("includeParked", "true") : in;
     }
 
     /** Opens the only match, lists several, or explains why there may be none. */

@@ -124,6 +124,8 @@ record Parameters(Map<String, String> values) {
         return new Filters(
                         optional("tenant"),
                         optional("channel"),
+                        optional("consumer"),
+                        flag("includeParked"),
                         optional("aggregateType"),
                         optional("aggregateId"),
                         optional("type"),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
@@ -22,9 +23,9 @@ import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
-import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
@@ -48,7 +49,12 @@ record Queries(Backend backend) {
 
     record Causes(List<QuarantineCause> causes) {}
 
-    record History(AggregateKey aggregate, List<Step> items, Optional<String> next, Optional<EventDetails> blocker) {}
+    record History(
+            AggregateKey aggregate,
+            List<Step> items,
+            Optional<String> next,
+            Optional<EventDetails> blocker,
+            OptionalLong blockerSequence) {}
 
     record Step(EventInfo event, Optional<UUID> blockedBy) {}
 
@@ -58,6 +64,10 @@ record Queries(Backend backend) {
      */
     record Details(
             EventInfo event,
+            String eventId,
+            OptionalLong eventSequence,
+            Optional<String> consumer,
+            OptionalLong blockerSequence,
             Optional<EventDetails.Block> block,
             Optional<ParkedEvent> parked,
             List<ParkedEvent> copies,
@@ -80,11 +90,12 @@ record Queries(Backend backend) {
         return switch (query) {
             case OVERVIEW -> overview();
             case QUARANTINE -> new Causes(backend.inspection.quarantineCauses());
-            case EVENTS -> find(in.criteria(in.state()), in);
-            case SCHEDULED -> find(in.criteria(EventState.WAITING).scheduled(), in);
-            case EVENT -> details(in);
+            case EVENTS -> stored(find(in.criteria(in.state()), in));
+            case SCHEDULED -> stored(find(in.criteria(EventState.WAITING).scheduled(), in));
+            case EVENT -> details(ofRow(in));
             case SEARCH -> Search.run(backend, in);
-            case AGGREGATE -> AggregateReport.of(backend.inspection.aggregate(in.aggregateOnAllChannels(), in.limit()));
+            case AGGREGATE ->
+                (Record) backend.inspection.aggregate(in.aggregateOnAllChannels(), in.limit(), in.optional("cursor"));
             case TIMELINE -> timeline(in);
             case CONSUMERS -> consumers();
             case AUDIT ->
@@ -92,12 +103,39 @@ record Queries(Backend backend) {
         };
     }
 
-    private Page<EventInfo> find(EventCriteria criteria, Parameters in) {
-        EventPage page = backend.operations.find(criteria, in.limit(), in.optional("cursor"));
-        if (page.events().isEmpty()) {
+    Page<ListedEvent> find(EventCriteria criteria, Parameters in) {
+        Page<ListedEvent> page = backend.inspection.events(criteria, in.limit(), in.optional("cursor"));
+        if (page.items().isEmpty()) {
             requireKnownChannel(in);
         }
-        return new Page<>(page.events(), page.next());
+        return page;
+    }
+
+    private static Page<EventInfo> stored(Page<ListedEvent> page) {
+        return new Page<>(page.items().stream().map(ListedEvent::stored).toList(), page.next());
+    }
+
+    Finder finder() {
+        return new Finder(backend.operations, backend.inspection);
+    }
+
+    /** Replaces a consumer with the ID and the channel of the row that holds the event for it. */
+    Parameters ofRow(Parameters in) {
+        String consumer = in.optional("consumer").orElse(null);
+        if (consumer == null) {
+            return in;
+        }
+        Parameters row = in.with("consumer", "");
+        if (in.optional("id").isPresent()) {
+            row = row.with(
+                    "id",
+                    finder().row(in.uuid(), in.required("id").strip(), consumer)
+                            .id()
+                            .toString());
+        }
+        return in.optional("channel").isEmpty()
+                ? row
+                : row.with("channel", finder().key(in.aggregate(), consumer).channel());
     }
 
     /** Tells a mistyped channel from one without matches. */
@@ -106,7 +144,10 @@ record Queries(Backend backend) {
             List<String> known = backend.inspection.overview().channels().stream()
                     .map(ChannelStatus::name)
                     .toList();
-            if (!known.contains(channel)) {
+            boolean parked = in.flag("includeParked") || in.optional("consumer").isPresent();
+            if (known.stream()
+                    .noneMatch(name -> name.equals(channel)
+                            || (parked && ParkingChannel.holds(name, Optional.of(channel), Optional.empty())))) {
                 throw HttpError.badRequest("Unknown channel '%.100s'. Known channels: %s.".formatted(channel, known));
             }
         });
@@ -129,19 +170,37 @@ record Queries(Backend backend) {
 
     private Details details(Parameters in) {
         String text = in.required("id").strip();
-        Finder.Found found = new Finder(backend.operations, backend.inspection)
-                .event(in.uuid(), in.uuid().map(UUID::toString).orElse(text), e -> HttpError.of(e).detail)
+        Finder.Found found = finder().event(
+                        in.uuid(), in.uuid().map(UUID::toString).orElse(text), e -> HttpError.of(e).detail)
                 .orElseThrow(() -> HttpError.noEvent(text));
         EventInfo event = found.details().event();
         Predicate<ParkedEvent> shown = copy -> copy.event().id().equals(event.id());
         return new Details(
                 event,
+                found.listed().eventId(),
+                found.listed().eventSequence(),
+                found.listed().consumer(),
+                found.details()
+                        .block()
+                        .map(block -> blockerSequence(block, found.listed()))
+                        .orElse(OptionalLong.empty()),
                 found.details().block(),
                 found.parked().stream().filter(shown).findAny(),
                 found.parked().stream().filter(shown.negate()).toList(),
                 found.stackTrace(),
                 found.view(),
                 found.notes());
+    }
+
+    /** A block among parked events has their own count, so the blocker is looked up. */
+    private OptionalLong blockerSequence(EventDetails.Block block, ListedEvent shown) {
+        if (shown.channel().equals(shown.stored().aggregate().channel())) {
+            return OptionalLong.of(block.sequence());
+        }
+        return backend.operations
+                .show(block.eventId())
+                .map(blocker -> finder().listed(blocker.event()).eventSequence())
+                .orElse(OptionalLong.empty());
     }
 
     private History timeline(Parameters in) {
@@ -155,7 +214,10 @@ record Queries(Backend backend) {
                         .map(event -> new Step(event, timeline.blockedBy(event)))
                         .toList(),
                 timeline.events().next(),
-                timeline.blocker().map(event -> new EventDetails(event, timeline.block())));
+                timeline.blocker().map(event -> new EventDetails(event, timeline.block())),
+                timeline.blocker()
+                        .map(event -> finder().listed(event).eventSequence())
+                        .orElse(OptionalLong.empty()));
     }
 
     private Consumers consumers() {

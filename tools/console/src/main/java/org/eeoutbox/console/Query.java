@@ -6,11 +6,11 @@ import java.util.List;
 enum Query implements Route {
     OVERVIEW("Overview", ""),
     QUARANTINE("Quarantine", ""),
-    EVENTS("Events", "state " + FILTERS + " limit cursor"),
+    EVENTS("Events", "state " + FILTERS + " includeParked limit cursor"),
     SCHEDULED("Scheduled", Route.AGGREGATE + " type limit cursor"),
-    EVENT("Event", "id"),
+    EVENT("Event", "id consumer"),
     SEARCH("Search", "id tenant"),
-    AGGREGATE("Aggregate", "aggregateType aggregateId tenant limit"),
+    AGGREGATE("Aggregate", "aggregateType aggregateId tenant limit cursor"),
     TIMELINE("Timeline", Route.AGGREGATE + " limit cursor"),
     CONSUMERS("Consumers", ""),
     AUDIT("Audit log", "id limit cursor");

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 sealed interface Route permits Query, Action {
 
     String AGGREGATE = "channel aggregateType aggregateId tenant";
-    String FILTERS = AGGREGATE + " type errorKind from until";
+    String FILTERS = AGGREGATE + " consumer type errorKind from until";
 
     String name();
 

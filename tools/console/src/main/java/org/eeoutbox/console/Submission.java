@@ -3,6 +3,7 @@ package org.eeoutbox.console;
 import java.time.Instant;
 import java.util.Optional;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
@@ -28,6 +29,11 @@ record Submission(Action action, Parameters in, Instant shownAt) {
     Optional<AuditEntry> earlierRun(OutboxInspection inspection) {
         if (in.flag("dryRun") || action.isRepeatable()) {
             return Optional.empty();
+        }
+        if (action == Action.REPROCESS) {
+            return inspection.reprocessings(in.id(), in.required("consumer"), shownAt).stream()
+                    .filter(this::hasReason)
+                    .findFirst();
         }
         Optional<String> cursor = Optional.empty();
         do {
@@ -55,19 +61,22 @@ record Submission(Action action, Parameters in, Instant shownAt) {
             return entry.channel()
                     .equals(Optional.of(Parking.channel(in.required("channel"), in.required("consumer"))));
         }
-        if (action == Action.REPROCESS) {
-            // The entry's own event is the new request.
-            String detail = entry.detail().orElse("");
-            return detail.contains(in.id().toString()) && detail.contains("'" + in.required("consumer") + "'");
-        }
         if (action.parameters().contains("id")) {
             return entry.eventId().equals(Optional.of(in.id()));
         }
         Optional<String> aggregateId =
                 entry.aggregate().map(AggregateKey::id).filter(id -> action != Action.ERASE || !id.startsWith(ERASED));
-        return agree(in.optional("channel"), entry.channel())
+        return agree(in.optional("channel"), entry.channel().map(this::asFiltered))
                 && agree(in.optional("aggregateType"), entry.aggregate().map(AggregateKey::type))
                 && agree(in.optional("aggregateId").map(this::stored), aggregateId);
+    }
+
+    /** A replay for a consumer is audited on the channel of its parked events. */
+    private String asFiltered(String channel) {
+        boolean parked = action == Action.REPLAY
+                && in.optional("consumer").isPresent()
+                && ParkingChannel.holds(channel, in.optional("channel"), in.optional("consumer"));
+        return parked ? in.optional("channel").orElse(channel) : channel;
     }
 
     private String stored(String aggregateId) {

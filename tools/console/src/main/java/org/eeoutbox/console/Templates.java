@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
- * {@code name.label}, {@code channel.parkedFor}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
+ * {@code name.label}, {@code channel.parking}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
  * and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
@@ -121,10 +121,8 @@ final class Templates {
                 return (value, key) -> relative((Instant) value, Instant.now());
             } else if (context instanceof String && name.equals("traceParts")) {
                 return (value, key) -> TracePart.split((String) value);
-            } else if (context instanceof String && name.equals("parkedFor")) {
-                return (value, key) -> ParkingChannel.parse((String) value)
-                        .map(ParkingChannel::consumer)
-                        .orElse("");
+            } else if (context instanceof String && name.equals("parking")) {
+                return (value, key) -> ParkingChannel.parse((String) value).orElse(null);
             } else if (context instanceof IncomingStatus.State && name.equals("text")) {
                 return (value, key) -> ((IncomingStatus.State) value).text();
             } else if (context instanceof AggregateKey && name.equals("query")) {

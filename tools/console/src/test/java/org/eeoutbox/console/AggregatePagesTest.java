@@ -2,8 +2,10 @@ package org.eeoutbox.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.console.Client.Reply;
 import org.junit.jupiter.api.Test;
@@ -130,7 +132,8 @@ class AggregatePagesTest extends EmbeddedConsole {
 
         for (Reply page : List.of(search(VIEWER, "42"), search(VIEWER, Tables.PUBLISHED.toString()))) {
             assertThat(states(page)).containsExactly("billing discarded", "shipping processed");
-            assertThat(page.html().select(".log").text()).contains("discard operator on orders@billing", Tables.MARKUP);
+            assertThat(page.html().select(".log").text())
+                    .contains("discard operator on orders for billing", Tables.MARKUP);
             assertThat(page.html().select("x-text")).isEmpty();
         }
         assertThat(VIEWER.get("audit?id=" + Tables.PUBLISHED).text()).contains("operator discard");
@@ -170,12 +173,16 @@ class AggregatePagesTest extends EmbeddedConsole {
     }
 
     @Test
-    void aCutListLeadsToTheWholeOne() {
+    void aCutListLeadsToItsOtherEvents() {
         Reply page = VIEWER.get(url(Query.AGGREGATE) + "&limit=1");
         assertThat(page.html().select("[data-event]")).hasSizeLessThan(3);
 
-        Reply all = VIEWER.get(page.html().expectFirst("a:contains(Show up to)").attr("href"));
-        assertThat(all.html().select("[data-event]")).hasSize(3);
+        Set<String> seen = new HashSet<>(page.html().select("[data-event]").eachAttr("data-event"));
+        while (page.html().selectFirst("[rel=next]") != null) {
+            page = VIEWER.get(page.html().expectFirst("[rel=next]").attr("href"));
+            seen.addAll(page.html().select("[data-event]").eachAttr("data-event"));
+        }
+        assertThat(seen).hasSize(3);
     }
 
     @Test

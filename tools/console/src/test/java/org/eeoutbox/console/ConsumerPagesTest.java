@@ -33,7 +33,7 @@ class ConsumerPagesTest extends EmbeddedConsole {
 
         assertThat(page.text())
                 .contains("parked for the consumer " + Tables.MARKUP + " of the channel orders")
-                .contains("ID " + Tables.POISON + " Original ID " + original);
+                .contains("ID " + original, "Stored copy " + Tables.POISON);
         assertThat(VIEWER.get("event?id=" + UUID.randomUUID()).status()).isEqualTo(404);
     }
 
@@ -44,8 +44,9 @@ class ConsumerPagesTest extends EmbeddedConsole {
 
         Reply original = VIEWER.get("event?id=" + Tables.PUBLISHED);
 
-        assertThat(original.text()).contains("Parked copies").doesNotContain("Original ID");
-        assertThat(follow(VIEWER, original, "on orders").text()).contains("Original ID " + Tables.PUBLISHED);
+        assertThat(original.text()).contains("Parked For ").doesNotContain("Stored copy");
+        assertThat(follow(VIEWER, original, "on orders").text())
+                .contains("ID " + Tables.PUBLISHED, "Stored copy " + Tables.POISON);
     }
 
     @Test

@@ -57,6 +57,9 @@ abstract class EmbeddedConsole {
         values.put("from", "2020-01-01");
         values.put("payload", JsonText.write(List.of(Tables.MARKUP)));
         values.put("includeUnpublished", "true");
+        if (route != Action.REPROCESS && route != Action.PAUSE_CONSUMER && route != Action.RESUME_CONSUMER) {
+            values.remove("consumer");
+        }
         values.keySet().retainAll(route.parameters());
         return new Parameters(values);
     }

@@ -301,6 +301,7 @@ class IncidentIT {
                           row.closest('section').querySelector('h2').innerText.match(/#(\\d+)/)[1],
                           row.dataset.consumer.replace(arguments[0], '') + (row.matches('.again') ? ' again' : ''),
                           row.querySelector('.badge').innerText].join(' '))
+                          .sort((a, b) => parseInt(b) - parseInt(a)) // The page has its blocker first.
                         """, prefix)).containsExactly(states);
         assertThat(browser.greenTexts()).isNotEmpty().allMatch(text -> text.endsWith("processed"));
         assertEffects("invoice", invoices, "billing", states);

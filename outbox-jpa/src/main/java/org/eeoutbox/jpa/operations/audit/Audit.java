@@ -28,7 +28,7 @@ public final class Audit {
     /** The schema version that has added {@code origin_id}. */
     public static final int ORIGIN_ID_VERSION = 6;
 
-    /** The schema version that has added {@code done}, {@code event_type} and {@code event_sequence}. */
+    /** The schema version that has added {@code done}, a discarded event's columns and those of a request to reprocess. */
     static final int OUTCOME_VERSION = 7;
 
     private static final int MAX_ACTOR = 255;
@@ -76,6 +76,10 @@ public final class Audit {
             columns.put("event_type", event.type());
             ownSequence(event).ifPresent(sequence -> columns.put("event_sequence", sequence));
         }
+        if (decision.request().isPresent() && session.hasVersion(OUTCOME_VERSION)) {
+            columns.put("reprocess_id", decision.request().get().id().toString());
+            columns.put("reprocess_consumer", decision.request().get().consumer());
+        }
         insert(session, action, intent, decision.done(), columns);
     }
 
@@ -91,6 +95,14 @@ public final class Audit {
     /** A copy's sequence counts its consumer's parked events, and would be mistaken for the original's. */
     static OptionalLong ownSequence(EventInfo event) {
         return Copies.isCopy(event) ? OptionalLong.empty() : event.sequence();
+    }
+
+    /** Begins an explanation with a row's event and, for a copy, its consumer. */
+    public static String subject(Session session, AggregateKey aggregate, UUID row) throws SQLException {
+        return "Event " + originId(session, aggregate, row).orElse(row.toString())
+                + ParkingChannel.parse(aggregate.channel())
+                        .map(parked -> " for the consumer '" + parked.consumer() + "'")
+                        .orElse("");
     }
 
     /** What the audit records as the id of the event that a copy was made of. Empty for any other event. */

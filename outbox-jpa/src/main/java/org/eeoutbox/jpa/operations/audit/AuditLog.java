@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Page;
 
 /** Reads the audit log, on tables of any schema version. */
@@ -53,6 +55,23 @@ public record AuditLog(Session session) {
     public String isDone() throws SQLException {
         String bySentence = ReleasedSentences.IS_DONE;
         return session.hasVersion(Audit.OUTCOME_VERSION) ? "COALESCE(done, " + bySentence + ")" : bySentence;
+    }
+
+    /** The requests to reprocess that have named an id and a consumer. Only the sentences of an earlier release's rows have those. */
+    public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) throws SQLException {
+        Fragment named = ReleasedSentences.isReprocessing(id, consumer);
+        if (session.hasVersion(Audit.OUTCOME_VERSION)) {
+            named = Fragment.of(
+                            "reprocess_id = ? AND reprocess_consumer = ? OR reprocess_id IS NULL",
+                            id.toString(),
+                            consumer)
+                    .and(named)
+                    .parenthesized();
+        }
+        return read(Fragment.of("at >= ? AND action = 'reprocess'", since).and(named), OutboxInspection.MAX_PAGE)
+                .stream()
+                .map(AuditRecord::entry)
+                .toList();
     }
 
     /** The last discard among some entries. */

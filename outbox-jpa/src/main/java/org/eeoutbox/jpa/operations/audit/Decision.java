@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param done false if the operation was rejected and has changed nothing
  * @param originId for a parked copy, the id of the event that was received
  * @param discarded the event that was deleted, of which only the audit keeps type and sequence
+ * @param request the arguments of a request to reprocess
  */
 public record Decision(
         boolean done,
@@ -21,10 +22,22 @@ public record Decision(
         @Nullable UUID eventId,
         Optional<SkippedCopy> skipped,
         Optional<String> originId,
-        Optional<EventInfo> discarded) {
+        Optional<EventInfo> discarded,
+        Optional<Request> request) {
+
+    /** The id and the consumer that an operator has named. */
+    public record Request(UUID id, String consumer) {}
 
     public Decision(boolean done, String explanation, @Nullable AggregateKey aggregate, @Nullable UUID eventId) {
-        this(done, explanation, aggregate, eventId, Optional.empty(), Optional.empty(), Optional.empty());
+        this(
+                done,
+                explanation,
+                aggregate,
+                eventId,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public static Decision done(EventRow row, String explanation) {
@@ -36,14 +49,18 @@ public record Decision(
     }
 
     public Decision skipping(Optional<SkippedCopy> copy) {
-        return new Decision(done, explanation, aggregate, eventId, copy, originId, discarded);
+        return new Decision(done, explanation, aggregate, eventId, copy, originId, discarded, request);
     }
 
     public Decision withOrigin(Optional<String> original) {
-        return new Decision(done, explanation, aggregate, eventId, skipped, original, discarded);
+        return new Decision(done, explanation, aggregate, eventId, skipped, original, discarded, request);
     }
 
     public Decision discarding(EventInfo event) {
-        return new Decision(done, explanation, aggregate, eventId, skipped, originId, Optional.of(event));
+        return new Decision(done, explanation, aggregate, eventId, skipped, originId, Optional.of(event), request);
+    }
+
+    public Decision answering(Request asked) {
+        return new Decision(done, explanation, aggregate, eventId, skipped, originId, discarded, Optional.of(asked));
     }
 }

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.audit.SkippedCopy;
 import org.eeoutbox.jpa.operations.tables.Blocks;
@@ -46,12 +47,12 @@ public final class AggregateActions {
                     aggregate,
                     id);
         }
+        String subject = Audit.subject(session, aggregate, id);
         boolean moved = session.transitions(row.shardId()).makeDue(id);
         String soon = session.soon(aggregate.channel());
         return moved
-                ? Decision.done(row, "Event " + id + " will be retried " + soon + ", followed by its successors.")
-                : Decision.rejected(
-                        "Event " + id + " is already due and will be published " + soon + ".", aggregate, id);
+                ? Decision.done(row, subject + " will be retried " + soon + ", followed by its successors.")
+                : Decision.rejected(subject + " is already due and will be published " + soon + ".", aggregate, id);
     }
 
     /** Quarantines the event that blocks an aggregate, and unblocks its successors. */
@@ -71,7 +72,8 @@ public final class AggregateActions {
         Optional<SkippedCopy> copy = row == null ? Optional.empty() : SkippedCopy.of(session, row.info());
         String freed =
                 session.transitions(shard.orElseThrow()).skip(aggregate, id).describe();
-        String explanation = "Event " + id + " was skipped and is quarantined; events unblocked: " + freed + ".";
+        String explanation = Audit.subject(session, aggregate, id)
+                + " was skipped and is quarantined; events unblocked: " + freed + ".";
         return new Decision(/* done= */ true, explanation, aggregate, id).skipping(copy);
     }
 

@@ -44,9 +44,10 @@ public final class EventActions {
     public static Decision republish(Session session, EventRow row) throws SQLException {
         boolean blocks = isBlocker(session, row);
         boolean skipped = !blocks && row.info().sequence().isPresent();
+        String subject = Audit.subject(session, row.aggregate(), row.id());
         session.transitions(row.shardId()).requeue(row.id(), skipped ? Waiting.REPLAY : Waiting.RETRY);
-        String retried = "Event " + row.id() + " will be retried "
-                + session.soon(row.aggregate().channel());
+        String retried =
+                subject + " will be retried " + session.soon(row.aggregate().channel());
         if (skipped) {
             return Decision.done(row, retried + ", out of order: its aggregate has skipped it.");
         }
@@ -117,7 +118,8 @@ public final class EventActions {
             return rejected(session, id, null);
         }
         session.transitions(row.shardId()).announceRepair();
-        return Decision.done(row, "Event " + id + " was repaired: " + changes.get() + ".");
+        return Decision.done(
+                row, Audit.subject(session, row.aggregate(), id) + " was repaired: " + changes.get() + ".");
     }
 
     /** Locks an event and reads it; null if it is not in the outbox, or only in the history. */
@@ -177,10 +179,14 @@ public final class EventActions {
     private static Decision rejected(Session session, UUID id, @Nullable EventRow live) throws SQLException {
         if (live != null) {
             return Decision.rejected(
-                    "Event " + id + " " + describeState(session, live.info()) + ".", live.aggregate(), id);
+                    Audit.subject(session, live.aggregate(), id) + " " + describeState(session, live.info()) + ".",
+                    live.aggregate(),
+                    id);
         }
         List<EventInfo> copies = session.copies().unpublished(id.toString());
-        String parked = copies.isEmpty() ? "" : " Use the ID of a parked copy: " + Copies.list(copies) + ".";
+        String parked = copies.isEmpty()
+                ? ""
+                : " It is parked, so name the consumer, or use the ID of its copy: " + Copies.list(copies) + ".";
         Optional<EventRow> row = session.events().anywhere(id);
         String state = row.isPresent()
                 ? describeState(session, row.get().info())

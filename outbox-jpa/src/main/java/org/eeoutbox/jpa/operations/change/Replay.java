@@ -61,9 +61,12 @@ public final class Replay {
         return counts.outcome();
     }
 
-    /** Copies match only by channel or id. A consumer would otherwise get an event twice, or one that was never published here. */
+    /** Copies match only by their channel, their consumer or their id. A consumer would otherwise get an event twice, or one that was never published here. */
     private EventQuery withoutCopies(EventQuery query) {
-        if (query.criteria().channel().isPresent() || query.criteria().id().isPresent()) {
+        EventCriteria criteria = query.criteria();
+        if ((criteria.channel().isPresent() && !criteria.includesParked())
+                || criteria.consumer().isPresent()
+                || criteria.id().isPresent()) {
             return query;
         }
         List<String> channels =

@@ -86,7 +86,9 @@ public final class Reprocess {
                 "reprocess",
                 "event " + id,
                 intent,
-                session -> new Reprocess(session, id, consumer, intent.dryRun()).decide());
+                session -> new Reprocess(session, id, consumer, intent.dryRun())
+                        .decide()
+                        .answering(new Decision.Request(id, consumer)));
     }
 
     private Decision decide() throws SQLException {

@@ -1,15 +1,20 @@
 package org.eeoutbox.jpa.operations.tables;
 
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
-import org.eeoutbox.operations.EventPage;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Page;
 
 /** The events that match an operator's criteria, in the order in which they are listed, from a cursor on. */
@@ -20,7 +25,7 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         Optional<String> storedId = criteria.aggregateId().map(id -> new QualifiedId(criteria.tenant(), id).stored());
         Fragment condition = Fragment.EMPTY
                 .andIfPresent(TenantRows.ID_MATCHES, criteria.tenant().map(TenantRows::idsOf))
-                .andIfPresent("e.channel = ?", criteria.channel())
+                .andIfPresent("e.channel = ?", criteria.channel().filter(channel -> !criteria.includesParked()))
                 .andIfPresent("e.aggregatetype = ?", criteria.aggregateType())
                 .andIfPresent("e.aggregateid = ?", storedId)
                 .andIfPresent("e.type = ?", criteria.type())
@@ -40,10 +45,11 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
     }
 
     /** Reads the page that follows a cursor, or the first one. */
-    public EventPage page(Operator operator, Paging paging, Optional<String> from) {
-        List<EventRow> rows = from.map(this::after).orElse(this).read(operator, paging.rowsToRead());
-        Page<EventInfo> page = paging.page(rows, EventRow::info, this::cursor);
-        return new EventPage(page.items(), page.next());
+    public Page<ListedEvent> page(Operator operator, Paging paging, Optional<String> from) {
+        return paging.page(
+                from.map(this::after).orElse(this).readListed(operator, paging.rowsToRead()),
+                Map.Entry::getValue,
+                row -> cursor(row.getKey()));
     }
 
     /** Passes on all events, in pages that are not empty. No transaction is open while the action runs. */
@@ -58,13 +64,41 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
     }
 
     private List<EventRow> read(Operator operator, int limit) {
+        return readListed(operator, limit).stream().map(Map.Entry::getKey).toList();
+    }
+
+    private List<Map.Entry<EventRow, ListedEvent>> readListed(Operator operator, int limit) {
         boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
-        return operator.run(
-                criteria.isScheduled() ? "find scheduled events" : "find events",
-                session -> HistoryLookUp.runIf(
-                        isHistory() && byKey,
-                        session.sql(),
-                        sql -> session.events().list(StateTable.of(criteria.state()), condition, order(), limit)));
+        StateTable table = StateTable.of(criteria.state());
+        return operator.run(criteria.isScheduled() ? "find scheduled events" : "find events", session -> {
+            boolean withConsumer = table.hasFailures() && session.hasVersion(DiagnosisColumns.CONSUMER_VERSION);
+            Fragment whole = condition.and(byConsumer(session, withConsumer));
+            return HistoryLookUp.runIf(
+                    isHistory() && byKey,
+                    session.sql(),
+                    sql -> session.events().listed(table, whole, order(), limit, withConsumer));
+        });
+    }
+
+    /** The part of the criteria that depends on which channels hold parked events. */
+    private Fragment byConsumer(Session session, boolean withConsumer) throws SQLException {
+        Optional<String> channel = criteria.channel();
+        Optional<String> consumer = criteria.consumer();
+        if (!criteria.includesParked() || (channel.isEmpty() && consumer.isEmpty())) {
+            return Fragment.EMPTY;
+        }
+        List<String> channels = new ArrayList<>(session.copies().channels());
+        channels.removeIf(name -> !ParkingChannel.holds(name, channel.filter(given -> !given.equals(name)), consumer));
+        if (consumer.isEmpty()) {
+            channels.add(channel.orElseThrow());
+        }
+        Fragment parked = Fragment.in("e.channel", channels);
+        if (consumer.isEmpty() || !withConsumer) {
+            return parked;
+        }
+        Fragment failed = Fragment.of(EventReader.FAILED_CONSUMER + " = ?", consumer.get())
+                .andIfPresent("e.channel = ?", channel);
+        return Fragment.join(" OR ", List.of(parked, failed)).parenthesized();
     }
 
     private boolean isHistory() {

@@ -19,10 +19,15 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.spi.OutboxStore.Failed;
 
 /** Reads the rows of events and of parked copies, in any state. */
 public record EventReader(Sql sql) {
+
+    /** A row that is reserved for a call still names the consumer of its last failure. */
+    static final String FAILED_CONSUMER =
+            "CASE WHEN e.error_kind <> '" + Failed.RUNNING + "' THEN e.failed_consumer END";
 
     private static final String WHOLE_ERROR = "e.error";
 
@@ -48,17 +53,12 @@ public record EventReader(Sql sql) {
     public List<LinkedRow> linked(StateTable table, Fragment condition, int newest, boolean withConsumer)
             throws SQLException {
         boolean live = table != StateTable.PUBLISHED;
-        String links = ", CASE WHEN " + Copies.MAY_BE_COPY + " THEN e.headers END AS copy_headers";
+        String links = links(withConsumer);
         if (live) {
             String block = " FROM outbox_blocked b WHERE b.channel = e.channel AND b.aggregatetype = e.aggregatetype"
                     + " AND b.aggregateid = e.aggregateid AND b.held = "
                     + sql.syntax().literal(true);
             links += ", (SELECT b.event_id" + block + ") AS held_at, (SELECT b.sequence" + block + ") AS held_sequence";
-        }
-        if (withConsumer) {
-            // A row that is reserved for a call still names the consumer of its last failure.
-            links += ", CASE WHEN e.error_kind <> '" + Failed.RUNNING
-                    + "' THEN e.failed_consumer END AS failed_consumer";
         }
         return sql.list(
                 row -> {
@@ -71,6 +71,25 @@ public record EventReader(Sql sql) {
                             Optional.ofNullable(withConsumer ? row.getString("failed_consumer") : null));
                 },
                 select(table, WHOLE_ERROR, links).where(condition).append(tail("e.position DESC", newest)));
+    }
+
+    /** The rows of {@link #list}, each with the names of its event and its consumer. */
+    List<Map.Entry<EventRow, ListedEvent>> listed(
+            StateTable table, Fragment condition, String order, int limit, boolean withConsumer) throws SQLException {
+        String error = sql.syntax().prefix(WHOLE_ERROR, EventInfo.Failure.LISTED_ERROR);
+        return sql.list(
+                row -> {
+                    EventRow event = map(table, row);
+                    Map<String, String> headers = Headers.fromDamagedColumn(row.getString("copy_headers"));
+                    var failed = Optional.ofNullable(withConsumer ? row.getString("failed_consumer") : null);
+                    return Map.entry(event, new LinkedRow(event.info(), headers, Optional.empty(), 0, failed).listed());
+                },
+                select(table, error, links(withConsumer)).where(condition).append(tail(order, limit)));
+    }
+
+    private static String links(boolean withConsumer) {
+        return ", CASE WHEN " + Copies.MAY_BE_COPY + " THEN e.headers END AS copy_headers"
+                + (withConsumer ? ", " + FAILED_CONSUMER + " AS failed_consumer" : "");
     }
 
     /** Finds an unpublished event. */

@@ -5,6 +5,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
@@ -16,6 +17,7 @@ import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.ListedEvent;
 
 /**
  * The row of an event or of a parked copy, with its links to the original event and to the event that blocks it.
@@ -46,6 +48,20 @@ public record LinkedRow(
 
     public boolean isCopy() {
         return Copies.isCopy(info);
+    }
+
+    /** Names a copy by its event and its consumer. */
+    ListedEvent listed() {
+        ParkingChannel parked = ParkingChannel.parse(channel()).orElse(null);
+        if (parked == null) {
+            return new ListedEvent(id().toString(), info.sequence(), channel(), failedConsumer, info);
+        }
+        return new ListedEvent(
+                originalId().orElse(id().toString()),
+                origin().map(position -> OptionalLong.of(position.sequence())).orElse(OptionalLong.empty()),
+                parked.channel(),
+                Optional.of(parked.consumer()),
+                info);
     }
 
     public boolean isPublished() {

@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.operations.view;
 
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.operations.audit.AuditRecord;
 import org.eeoutbox.jpa.operations.tables.Copies;
+import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.LinkedRow;
 import org.eeoutbox.jpa.operations.tables.Operator;
@@ -21,6 +23,7 @@ import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
+import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
@@ -32,7 +35,11 @@ import org.eeoutbox.operations.OutboxInspection;
  */
 public final class AggregateQuery {
 
+    /** The most events that are read from one table. Each page reads them all, for the totals. */
+    private static final int MAX_EVENTS = 10_000;
+
     private static final int COPIES_PER_EVENT = 10;
+    private static final int MAX_COPIES = 30_000;
     private static final int MAX_ACTIONS = 5_000;
 
     /** How many of its aggregate's newest events show which consumers a single event has. */
@@ -48,31 +55,64 @@ public final class AggregateQuery {
         this.aggregate = aggregate;
     }
 
-    /** Shows an aggregate's newest events, and the older ones that need attention. */
-    public static AggregateView view(Operator operator, AggregateRef aggregate, int limit) {
+    /** Shows a page of an aggregate's events, and its totals. */
+    public static AggregateView view(Operator operator, AggregateRef aggregate, int limit, Optional<String> from) {
         Paging paging = new Paging(limit, OutboxInspection.MAX_PAGE);
         AggregateRef owned = operator.impliedTenant()
                 .map(tenant -> AggregateRef.ofTenant(tenant, aggregate.type(), aggregate.id()))
                 .orElse(aggregate);
         // Rejects a type or an id that no table can hold.
         EventCriteria.in(EventState.PENDING).aggregateType(owned.type()).aggregateId(owned.storedId());
-        return Lookup.run(operator, "read an aggregate", lookup -> new AggregateQuery(lookup, owned).view(paging));
+        return Lookup.run(
+                operator, "read an aggregate", lookup -> new AggregateQuery(lookup, owned).view(paging.size(), from));
     }
 
-    private AggregateView view(Paging paging) throws SQLException {
-        EventGroups groups = read(paging.rowsToRead(), Optional.empty());
+    private AggregateView view(int size, Optional<String> from) throws SQLException {
+        EventGroups groups = read(MAX_EVENTS + 1, Optional.empty());
         List<EventFacts> all = groups.events();
-        List<EventFacts> shown = IntStream.range(0, all.size())
-                .filter(index -> index < paging.size() || all.get(index).needsAttention())
-                .limit(2L * paging.size())
-                .mapToObj(all::get)
-                .toList();
-        List<EventView> events = new EventDescriber(lookup, owned(), shown).describe(shown);
+        int start = from.map(cursor -> indexAfter(all, new Cursor(cursor))).orElse(0);
+        int end = Math.min(start + size, all.size());
+        List<EventFacts> shown = new ArrayList<>(all.subList(start, end));
+        if (from.isEmpty()) {
+            for (EventFacts older : all.subList(end, all.size())) {
+                if (older.blocks() || (older.isQuarantined() && shown.size() < 2 * size)) {
+                    shown.add(older);
+                }
+            }
+        }
+        boolean more = start + shown.size() < all.size();
+        EventDescriber describer = new EventDescriber(lookup, owned(), all);
         boolean firedHere = all.stream().anyMatch(event -> event.ownChannel().isPresent());
         List<AggregateView.Progress> progress =
                 firedHere ? List.of() : new SequenceSearch(lookup).progress(aggregate.type(), aggregate.storedId());
         return new Views.Aggregate(
-                owned(), events, cut || shown.size() < all.size(), groups.otherActions(), progress, lookup.notes());
+                owned(),
+                describer.describe(shown),
+                cut || more,
+                more ? Optional.of(cursor(all.get(end - 1)).text()) : Optional.empty(),
+                new Count(all.size(), cut),
+                describer.summarize(all),
+                all.stream().filter(EventFacts::blocks).map(EventFacts::id).toList(),
+                groups.otherActions(),
+                progress,
+                lookup.notes());
+    }
+
+    /** Another producer's id may have any characters, so it appears only as a hash. */
+    private static Cursor cursor(EventFacts event) {
+        return Cursor.of(event.time(), Integer.toHexString(event.id().hashCode()));
+    }
+
+    /** The time decides only if the cursor's event has left the tables, since the sequence may overrule it. */
+    private static int indexAfter(List<EventFacts> events, Cursor last) {
+        for (int index = 0; index < events.size(); index++) {
+            if (cursor(events.get(index)).equals(last)) {
+                return index + 1;
+            }
+        }
+        Instant time = last.time(0);
+        return (int)
+                events.stream().takeWhile(event -> event.time().isAfter(time)).count();
     }
 
     /** The events with this id, however old they are. */
@@ -111,7 +151,7 @@ public final class AggregateQuery {
         // In the order in which rows move, so that one that moves on meanwhile is not missed.
         for (StateTable table : StateTable.values()) {
             if (read(table, where(table), newest) == newest) {
-                int copies = newest * COPIES_PER_EVENT;
+                int copies = Math.min(newest * COPIES_PER_EVENT, MAX_COPIES);
                 cut |= read(table, where(table).and("NOT " + Copies.MAY_BE_COPY), newest) == newest;
                 cut |= read(table, where(table).and(Copies.MAY_BE_COPY), copies) == copies;
             }

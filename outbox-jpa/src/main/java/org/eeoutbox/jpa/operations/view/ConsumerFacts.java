@@ -120,8 +120,7 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
         } else {
             conclusion = request.discard()
                     .map(action -> Conclusion.discarded("the request.", action))
-                    .orElseGet(() -> withoutEvidence(
-                            inbox, "The request has ended, but the inbox has no key for it. The consumer may"));
+                    .orElseGet(() -> withoutEvidence(inbox, "The request has ended, but the inbox has no key for it."));
         }
         return view(conclusion, request.current(), Optional.empty(), request.actions());
     }
@@ -161,14 +160,13 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
         }
         Optional<AuditRecord> discard = copies.discard().filter(action -> !isReplayedAfter(action));
         if (discard.isPresent()) {
-            return Conclusion.discarded("its parked copy.", discard.get());
+            return Conclusion.discarded("it for this consumer.", discard.get());
         }
         Optional<LinkedRow> delivered = copies.current();
         if (delivered.isPresent() && !named) {
             return delivered.get().isPlaceholder()
-                    ? Conclusion.unknown("The consumer did not take this type. Its copy has only kept the order.")
-                    : withoutEvidence(
-                            inbox, "Its parked copy was delivered, but the inbox has no key. The consumer may");
+                    ? Conclusion.unknown("The consumer did not take this type.")
+                    : withoutEvidence(inbox, "It was retried, but the inbox has no key for it.");
         }
         // A row that was tried may have failed for one consumer only, so a missing key must show that this one is not
         // done.
@@ -184,9 +182,7 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
                     "the event, and nothing shows that this consumer had processed it.",
                     event.discard().get());
         }
-        return withoutEvidence(
-                inbox,
-                "The inbox has no key. The consumer may not have received it yet, not take this type, have skipped it or");
+        return withoutEvidence(inbox, "The inbox has no key for it.");
     }
 
     private static String duplicate(LinkedRow copy) {
@@ -207,15 +203,15 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
     private static Conclusion ofCopy(LinkedRow copy) {
         if (copy.isSkipped()) {
             return Conclusion.of(
-                    State.SKIPPED, "Its parked copy is quarantined, and no longer blocks later events.", copy);
+                    State.SKIPPED, "It is quarantined for this consumer, and no longer blocks later events.", copy);
         }
         if (copy.info().state() == EventState.QUARANTINED) {
-            return Conclusion.of(State.QUARANTINED, "Its parked copy is quarantined until an operator decides.", copy);
+            return Conclusion.of(State.QUARANTINED, "It is not tried again until an operator decides.", copy);
         }
         if (copy.blockedBy().isPresent()) {
-            return Conclusion.of(State.WAITING, "Its parked copy waits behind an earlier one.", copy);
+            return Conclusion.of(State.WAITING, "It waits behind an earlier event.", copy);
         }
-        return Conclusion.of(State.PARKED, "A copy is parked for this consumer, and will be tried.", copy);
+        return Conclusion.of(State.PARKED, "It is parked for this consumer, and will be tried.", copy);
     }
 
     private Conclusion ofEvent(LinkedRow row) {
@@ -234,11 +230,10 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
         };
     }
 
-    private Conclusion withoutEvidence(Finding inbox, String beginning) {
+    private Conclusion withoutEvidence(Finding inbox, String explanation) {
         return Conclusion.unknown(
                 inbox instanceof Doubtful doubtful
                         ? doubtful.reason()
-                        : beginning + " not be @Idempotent, or the key may have expired."
-                                + (ofTenant ? " A retired tenant's events are dropped." : ""));
+                        : explanation + (ofTenant ? " A retired tenant's events are dropped." : ""));
     }
 }

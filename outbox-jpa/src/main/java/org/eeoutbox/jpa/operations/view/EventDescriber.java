@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -28,6 +30,7 @@ import org.eeoutbox.jpa.operations.view.InboxEvidence.Doubtful;
 import org.eeoutbox.jpa.operations.view.InboxEvidence.Finding;
 import org.eeoutbox.jpa.operations.view.InboxEvidence.Processed;
 import org.eeoutbox.operations.AggregateRef;
+import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
@@ -49,6 +52,7 @@ final class EventDescriber {
     private final InboxEvidence inbox;
     private final Subscriptions subscriptions;
     private final Map<Optional<String>, Set<String>> consumersByChannel = new HashMap<>();
+    private final Map<Optional<String>, Set<String>> incomingByChannel = new HashMap<>();
     private final Map<UUID, String> stackTraces = new HashMap<>();
 
     EventDescriber(Lookup lookup, AggregateRef aggregate, List<EventFacts> context) throws SQLException {
@@ -71,7 +75,7 @@ final class EventDescriber {
         Map<Optional<String>, List<EventFacts>> byChannel =
                 context.stream().collect(Collectors.groupingBy(EventFacts::channel));
         for (Map.Entry<Optional<String>, List<EventFacts>> channel : byChannel.entrySet()) {
-            consumersByChannel.put(channel.getKey(), consumers(channel.getValue()));
+            findConsumers(channel.getKey(), channel.getValue());
         }
     }
 
@@ -79,7 +83,7 @@ final class EventDescriber {
         return ReceivedEvent.of(ReprocessRequest.inboxKey(request));
     }
 
-    private Set<String> consumers(List<EventFacts> events) throws SQLException {
+    private void findConsumers(Optional<String> firedOn, List<EventFacts> events) throws SQLException {
         Set<String> consumers = new TreeSet<>();
         Set<String> incoming = new HashSet<>();
         for (EventFacts event : events) {
@@ -97,7 +101,8 @@ final class EventDescriber {
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         consumers.addAll(subscriptions.of(incoming, oldest));
-        return consumers;
+        consumersByChannel.put(firedOn, consumers);
+        incomingByChannel.put(firedOn, incoming);
     }
 
     List<EventView> describe(List<EventFacts> events) throws SQLException {
@@ -121,6 +126,34 @@ final class EventDescriber {
                     event.actions().stream().map(AuditRecord::entry).toList()));
         }
         return List.copyOf(views);
+    }
+
+    /** Counts events by consumer and state. Those without a consumer come last, by their own state. */
+    List<AggregateView.Summary> summarize(List<EventFacts> events) throws SQLException {
+        Map<String, AggregateView.Summary> byConsumer = new TreeMap<>();
+        AggregateView.Summary others = emptySummary(Optional.empty());
+        for (EventFacts event : events) {
+            List<ConsumerView> consumers = consumers(event);
+            if (consumers.isEmpty()) {
+                count(others.states(), event.state());
+            }
+            for (ConsumerView consumer : consumers) {
+                var summary = byConsumer.computeIfAbsent(consumer.name(), name -> emptySummary(Optional.of(name)));
+                count(summary.states(), consumer.state());
+                consumer.reprocessing().ifPresent(request -> count(summary.reprocessing(), request.state()));
+            }
+        }
+        return Stream.concat(byConsumer.values().stream(), Stream.of(others))
+                .filter(summary -> !summary.states().isEmpty())
+                .toList();
+    }
+
+    private static AggregateView.Summary emptySummary(Optional<String> consumer) {
+        return new AggregateView.Summary(consumer, new TreeMap<>(), new TreeMap<>());
+    }
+
+    private static void count(Map<String, Integer> counts, Enum<?> state) {
+        counts.merge(state.name().toLowerCase(Locale.ROOT), 1, Integer::sum);
     }
 
     /** Apart from the rows, since a stack trace is long, and most rows that were read may not be shown. */
@@ -175,9 +208,23 @@ final class EventDescriber {
                     .findFirst()
                     .map(request ->
                             facts.ofRequest(finding(name, Optional.of(keyOf(request))), traces.only(request::equals)));
-            views.add(facts.view(finding(name, event.received()), traces, reprocessing));
+            ConsumerView view = facts.view(finding(name, event.received()), traces, reprocessing);
+            boolean involved = view.state() == ConsumerView.State.PROCESSED
+                    || facts.named()
+                    || traces.undelivered().isPresent()
+                    || !traces.actions().isEmpty();
+            if (involved || !ignores(name, event)) {
+                views.add(view);
+            }
         }
         return List.copyOf(views);
+    }
+
+    private boolean ignores(String consumer, EventFacts event) {
+        Set<String> incoming = incomingByChannel.getOrDefault(event.channel(), Set.of());
+        return event.type()
+                .filter(type -> subscriptions.ignores(consumer, incoming, type))
+                .isPresent();
     }
 
     private Finding finding(String consumer, Optional<ReceivedEvent> event) {

@@ -202,11 +202,14 @@ final class EventFacts {
                 .max(Comparator.naturalOrder());
     }
 
-    /** Whether it or a copy is quarantined or blocks the aggregate. */
-    boolean needsAttention() {
-        return rows.stream()
-                .anyMatch(row -> row.info().state() == EventState.QUARANTINED
-                        || row.heldAt().equals(Optional.of(row.id())));
+    /** Whether it or a copy is quarantined. */
+    boolean isQuarantined() {
+        return rows.stream().anyMatch(row -> row.info().state() == EventState.QUARANTINED);
+    }
+
+    /** Whether it or a copy blocks the aggregate. */
+    boolean blocks() {
+        return rows.stream().anyMatch(row -> row.heldAt().equals(Optional.of(row.id())));
     }
 
     /** How the inbox identifies it; empty if the id of a copy's original is not known. */

@@ -11,6 +11,7 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the consumers of a channel. From schema version 6, relays register those that they can call. Otherwise only a consumer
@@ -20,13 +21,27 @@ final class Subscriptions {
 
     private static final String TABLE = "outbox_consumer";
 
-    private record Registered(String channel, String consumer, boolean idempotent, Instant seenAt) {}
+    /** {@code types} has one on each line, and is null if they are unknown or the consumer takes any. */
+    private record Registered(
+            String channel,
+            String consumer,
+            boolean idempotent,
+            Instant seenAt,
+            @Nullable String types) {
+
+        boolean mayTake(String type) {
+            return types == null || ("\n" + types + "\n").contains("\n" + type + "\n");
+        }
+    }
 
     private final Lookup lookup;
     private final List<Registered> registered;
 
     Subscriptions(Lookup lookup) throws SQLException {
         this.lookup = lookup;
+        String types = lookup.session().hasVersion(ConsumerTable.TYPES_VERSION)
+                ? "CASE WHEN types_seen_at = seen_at THEN types END"
+                : "NULL";
         this.registered = !lookup.session().hasVersion(ConsumerTable.SCHEMA_VERSION)
                 ? List.of()
                 : lookup.list(
@@ -35,8 +50,10 @@ final class Subscriptions {
                                 row.getString("channel"),
                                 row.getString("consumer"),
                                 row.getBoolean("idempotent"),
-                                Objects.requireNonNull(lookup.sql().instant(row, "seen_at"))),
-                        Fragment.of("SELECT channel, consumer, idempotent, seen_at FROM " + TABLE));
+                                Objects.requireNonNull(lookup.sql().instant(row, "seen_at")),
+                                row.getString("types")),
+                        Fragment.of(
+                                "SELECT channel, consumer, idempotent, seen_at, " + types + " AS types FROM " + TABLE));
     }
 
     /** The consumers of some incoming channels, without those that were known to be gone at a time. */
@@ -62,6 +79,14 @@ final class Subscriptions {
     /** Whether a relay has registered a channel's consumers, so that it has no others. */
     boolean areComplete(String channel) {
         return registered.stream().anyMatch(each -> each.channel().equals(channel));
+    }
+
+    /** Whether a consumer is known not to take a type from any of some incoming channels. */
+    boolean ignores(String consumer, Set<String> channels, String type) {
+        List<Registered> own = registered.stream()
+                .filter(each -> each.consumer().equals(consumer) && channels.contains(each.channel()))
+                .toList();
+        return !own.isEmpty() && own.stream().noneMatch(each -> each.mayTake(type));
     }
 
     /** Whether a consumer is known to leave no keys. */

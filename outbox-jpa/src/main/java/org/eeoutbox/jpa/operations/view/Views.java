@@ -10,6 +10,7 @@ import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerView;
+import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.SearchResult;
@@ -24,6 +25,10 @@ public final class Views {
             AggregateRef aggregate,
             List<EventView> events,
             boolean truncated,
+            Optional<String> next,
+            Count total,
+            List<AggregateView.Summary> summary,
+            List<String> blockers,
             List<AuditEntry> actions,
             List<AggregateView.Progress> progress,
             List<String> notes)
@@ -34,7 +39,16 @@ public final class Views {
             List<String> notes =
                     Stream.concat(view.notes().stream(), Stream.of(note)).toList();
             return new Aggregate(
-                    view.aggregate(), view.events(), view.truncated(), view.actions(), view.progress(), notes);
+                    view.aggregate(),
+                    view.events(),
+                    view.truncated(),
+                    view.next(),
+                    view.total(),
+                    view.summary(),
+                    view.blockers(),
+                    view.actions(),
+                    view.progress(),
+                    notes);
         }
     }
 

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.internal.consumer.Parking;
@@ -23,6 +25,9 @@ public final class ConsumerTable {
 
     public static final int SCHEMA_VERSION = 6;
 
+    /** The schema version that has added the event types. */
+    public static final int TYPES_VERSION = 7;
+
     /** An idle store is polled at least every ten minutes, so a renewal may be that late. */
     public static final Duration VALIDITY = Duration.ofMinutes(30);
 
@@ -36,6 +41,7 @@ public final class ConsumerTable {
 
     private final LongSupplier clock;
     private volatile List<ServedConsumer> own = List.of();
+    private volatile Map<ServedConsumer, Set<String>> types = Map.of();
     private volatile long dueAt;
 
     public ConsumerTable(LongSupplier nanoClock) {
@@ -49,6 +55,10 @@ public final class ConsumerTable {
                 .filter(each -> each.name().length() <= MAX_NAME)
                 .sorted(Comparator.comparing(ServedConsumer::channel).thenComparing(ServedConsumer::name))
                 .toList();
+    }
+
+    public void offerTypes(Map<ServedConsumer, Set<String>> taken) {
+        types = Map.copyOf(taken);
     }
 
     /** The channels of their copies and requests. */
@@ -83,9 +93,16 @@ public final class ConsumerTable {
                 + " WHERE channel = ? AND consumer = ?";
         String insert = "INSERT INTO outbox_consumer (idempotent, channel, consumer, seen_at)"
                 + " VALUES (?, ?, ?, CURRENT_TIMESTAMP)";
+        String withTypes =
+                "UPDATE outbox_consumer SET types = ?, types_seen_at = seen_at WHERE channel = ? AND consumer = ?";
+        boolean hasTypes = Migrations.has(sql, TYPES_VERSION);
         for (ServedConsumer each : own) {
             if (sql.update(update, each.idempotent(), each.channel(), each.name()) == 0) {
                 sql.update(insert, each.idempotent(), each.channel(), each.name());
+            }
+            Set<String> taken = types.get(each);
+            if (hasTypes && taken != null) {
+                sql.update(withTypes, String.join("\n", new TreeSet<>(taken)), each.channel(), each.name());
             }
         }
         return true;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -104,6 +105,11 @@ public final class JdbcOutboxStore implements OutboxStore {
     @Override
     public void offer(Collection<ServedConsumer> served) {
         consumers.offer(served);
+    }
+
+    @Override
+    public void offerTypes(Map<ServedConsumer, Set<String>> types) {
+        consumers.offerTypes(types);
     }
 
     @Override

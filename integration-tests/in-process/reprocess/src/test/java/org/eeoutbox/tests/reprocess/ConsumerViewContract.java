@@ -15,6 +15,7 @@ import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.ConsumerView.State;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.OutboxInspection;
+import org.eeoutbox.tests.reprocess.Shop.Paid;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +118,25 @@ abstract class ConsumerViewContract extends Deployed {
         assertThat(newEffects()).containsExactlyInAnyOrder("mailer 1", "shipping 1");
         assertThat(states()).containsExactly("Mailer UNKNOWN", "billing QUARANTINED", "shipping PROCESSED");
         assertThat(billing().stackTrace()).isPresent().isEqualTo(newest().stackTrace());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "LOOPBACK"})
+    void aConsumerThatDoesNotTakeTheTypeIsLeftOut(Source source) throws SQLException {
+        deploy(source, "park");
+        fire(new Placed("42", 1), new Paid("42", "4711"));
+        assertThat(newEffects()).contains("shipping 1");
+
+        assertThat(states()).containsExactly("billing PROCESSED");
+        assertThat(inspection().aggregate(AggregateRef.of("order", "42"), 1).summary())
+                .extracting(each -> each.consumer().orElseThrow() + " " + each.states())
+                .containsExactly("Mailer {unknown=1}", "billing {processed=2}", "shipping {processed=1}");
+
+        // A relay of release 5 renews only this column, and its consumers may take other types.
+        stopNodes();
+        database.execute("UPDATE outbox_consumer SET seen_at = CURRENT_TIMESTAMP");
+        assertThat(states()).containsExactly("Mailer UNKNOWN", "billing PROCESSED", "shipping UNKNOWN");
+        assertThat(newest().consumers().get(2).explanation()).isEqualTo("The inbox has no key for it.");
     }
 
     private OutboxInspection inspection() {

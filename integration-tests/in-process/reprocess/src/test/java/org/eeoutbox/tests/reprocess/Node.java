@@ -72,6 +72,7 @@ final class Node implements Host, AutoCloseable {
                         ? broker
                         : planned.byChannel().apply(channel),
                 planned.consumers(),
+                planned.types(),
                 planned.whyKept());
     }
 
