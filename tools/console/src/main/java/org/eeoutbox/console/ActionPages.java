@@ -114,7 +114,11 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
             html.put("listed", listed);
             html.put("target", target);
         } else if (action.parameters().contains(Selection.FIELD)) {
-            html.put("selected", Selection.of(backend.operations, in).events());
+            html.put(
+                    "selected",
+                    Selection.of(backend.operations, in).events().stream()
+                            .map(new Queries(backend).finder()::listed)
+                            .toList());
         }
     }
 

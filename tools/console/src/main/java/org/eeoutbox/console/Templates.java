@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
- * {@code name.label}, {@code channel.parking}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
+ * {@code name.label}, {@code channel.parking}, {@code channel.filter}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
  * and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
@@ -123,6 +123,10 @@ final class Templates {
                 return (value, key) -> TracePart.split((String) value);
             } else if (context instanceof String && name.equals("parking")) {
                 return (value, key) -> ParkingChannel.parse((String) value).orElse(null);
+            } else if (context instanceof String && name.equals("filter")) {
+                return (value, key) -> ParkingChannel.parse((String) value)
+                        .map(parts -> "channel=" + encode(parts.channel()) + "&consumer=" + encode(parts.consumer()))
+                        .orElse("channel=" + encode(value));
             } else if (context instanceof IncomingStatus.State && name.equals("text")) {
                 return (value, key) -> ((IncomingStatus.State) value).text();
             } else if (context instanceof AggregateKey && name.equals("query")) {

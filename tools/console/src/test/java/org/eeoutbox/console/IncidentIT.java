@@ -208,7 +208,7 @@ class IncidentIT {
         browser.toggle("refresh");
         assertThat(browser.text("nav")).contains("1 paused");
         assertThat(browser.text(".consumer:has(.paused)"))
-                .contains(prefix + "billing", "By admin", "the payment service is down");
+                .contains(prefix + "billing", "by admin", "the payment service is down");
         assertThat(browser.holds(
                         "document.querySelector('.charts').getBoundingClientRect().bottom + scrollY < innerHeight"))
                 .as("The charts are above the fold")

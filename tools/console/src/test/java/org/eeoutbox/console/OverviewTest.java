@@ -54,10 +54,10 @@ class OverviewTest extends EmbeddedConsole {
                 .containsExactly("orders 15", "billing 15");
         assertThat(page.expectFirst(".channel").text()).contains("Publishing is up to date.");
         assertThat(page.select(".notice.bad:not([hidden])").text()).startsWith("15 quarantined events");
-        assertThat(VIEWER.get(page.expectFirst(".consumer a.bad").attr("href"))
-                        .html()
-                        .select("tbody tr"))
-                .hasSize(15);
+        assertThat(page.select("td a.bad").eachAttr("href")).hasSize(2).allSatisfy(link -> {
+            assertThat(link).doesNotContain("%40");
+            assertThat(VIEWER.get(link).html().select("tbody tr")).hasSize(15);
+        });
     }
 
     @Test
@@ -122,12 +122,12 @@ class OverviewTest extends EmbeddedConsole {
         assertThat(paused()).containsExactly("shipping");
         Document page = VIEWER.get("").html();
         assertThat(page.select(".consumer:has(.paused)").text())
-                .startsWith("shipping paused By operator at 20")
-                .contains(Tables.MARKUP);
+                .startsWith("shipping paused " + Tables.MARKUP + " by operator at 20");
         assertThat(page.select("nav a:has(.badge)").eachText())
                 .containsExactly("Overview 2", "Quarantine 15", "Consumers 1 paused");
         assertThat(page.select("x-text, .channels .button")).isEmpty();
-        assertThat(VIEWER.get("consumers").text()).contains("shipping on orders is paused. By operator");
+        assertThat(VIEWER.get("consumers").text())
+                .contains("shipping on orders is paused: " + Tables.MARKUP + " by operator");
 
         OPERATOR.submit(otherTab, REASON);
         OPERATOR.submit(press("Resume shipping on orders"), REASON);
