@@ -76,6 +76,7 @@ public class ConsoleServlet extends HttpServlet {
             response.setHeader("WWW-Authenticate", DefaultLogin.CHALLENGE);
             return false;
         }
+        IntegratedJaspi.warnOnce(request.getServletContext());
         try {
             if (request.authenticate(response)) {
                 return false;

@@ -7,12 +7,14 @@ import jakarta.security.enterprise.authentication.mechanism.http.HttpAuthenticat
 import jakarta.servlet.ServletContext;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Payara and GlassFish give an application without a login Basic authentication against an initially empty realm, and
- * commit their own error page. To show the fix instead, the console has to send that challenge itself.
+ * Finds the cases in which the console has to send the Basic challenge itself.
+ *
+ * <p>Payara and GlassFish give an application without a login Basic authentication against an initially empty realm, and
+ * commit their own error page instead of one that shows the fix. WildFly checks the credentials of the Basic login in
+ * {@code web.xml}, but {@code HttpServletRequest.authenticate} does not ask for them.
  */
 final class DefaultLogin {
 
@@ -20,23 +22,29 @@ final class DefaultLogin {
 
     private static final Pattern SERVERS = Pattern.compile("Payara|GlassFish");
     private static final Pattern OWN_LOGIN = Pattern.compile("login-config|httpservlet-security-provider");
+    private static final Pattern BASIC = Pattern.compile("<auth-method>\\s*BASIC\\s*<");
 
     private DefaultLogin() {}
 
     static boolean appliesTo(ServletContext application) throws IOException {
-        if (!SERVERS.matcher(application.getServerInfo()).find()) {
-            return false;
-        }
-        for (String descriptor : List.of("web.xml", "glassfish-web.xml", "payara-web.xml")) {
+        String server = application.getServerInfo();
+        boolean basic = server.contains("WildFly")
+                ? declares(application, BASIC, "web.xml")
+                : SERVERS.matcher(server).find()
+                        && !declares(application, OWN_LOGIN, "web.xml", "glassfish-web.xml", "payara-web.xml");
+        return basic && CDI.current().select(HttpAuthenticationMechanism.class).isUnsatisfied();
+    }
+
+    private static boolean declares(ServletContext application, Pattern text, String... descriptors)
+            throws IOException {
+        for (String descriptor : descriptors) {
             try (InputStream in = application.getResourceAsStream("/WEB-INF/" + descriptor)) {
                 if (in != null
-                        && OWN_LOGIN
-                                .matcher(new String(in.readAllBytes(), UTF_8))
-                                .find()) {
-                    return false;
+                        && text.matcher(new String(in.readAllBytes(), UTF_8)).find()) {
+                    return true;
                 }
             }
         }
-        return CDI.current().select(HttpAuthenticationMechanism.class).isUnsatisfied();
+        return false;
     }
 }
