@@ -201,6 +201,11 @@
           <systemPropertyVariables>
             <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
           </systemPropertyVariables>
+          <!-- The manual's logins read these, in the servers that the tests start. -->
+          <environmentVariables>
+            <CONSOLE_PASSWORD>test-password</CONSOLE_PASSWORD>
+            <BILLING_PASSWORD>billing-password</BILLING_PASSWORD>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>

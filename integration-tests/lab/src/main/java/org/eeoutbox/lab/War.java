@@ -56,6 +56,11 @@ public record War(Path path) {
         return this;
     }
 
+    /** Adds a class file that is not on this JVM's class path. */
+    public War withCompiledClass(String binaryName, Path file) throws IOException {
+        return with(CLASSES + binaryName.replace('.', '/') + ".class", Files.readAllBytes(file));
+    }
+
     /** Adds a jar, or a directory of classes as a jar. */
     public War withLibrary(Path library) throws IOException {
         if (!Files.isDirectory(library)) {

@@ -112,6 +112,12 @@ public final class WildFly {
         return this;
     }
 
+    /** Runs a shell command in the server's directory, now. */
+    public WildFly runShell(String command) throws IOException {
+        Command.run(home, List.of("sh", "-c", command));
+        return this;
+    }
+
     /** Sets a system property, which MicroProfile Config also reads. */
     public WildFly systemProperty(String key, String value) {
         properties.setProperty(key, value);

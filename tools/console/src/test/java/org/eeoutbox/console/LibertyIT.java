@@ -7,20 +7,13 @@ import java.nio.file.Path;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.OpenLiberty;
+import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LibertyIT extends ServerContract {
-
-    static final String SECURITY = """
-    <featureManager><feature>appSecurity-5.0</feature></featureManager>
-    <basicRegistry>
-      <user name="olga" password="%s"/>
-      <group name="outbox-operator"><member name="olga"/></group>
-    </basicRegistry>
-    """.formatted(Client.PASSWORD);
 
     private AppServer server;
 
@@ -35,7 +28,13 @@ class LibertyIT extends ServerContract {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        server = liberty(directory, SECURITY)
+        String security = Manual.CONSOLE
+                .block("<basicRegistry>")
+                .replace("</basicRegistry>", Manual.SECURITY.block("BILLING_PASSWORD") + "</basicRegistry>");
+        War roles = ShopWar.withRoles(directory)
+                .withFile("META-INF/ibm-application-bnd.xml", Manual.SECURITY.block("<application-bnd"));
+        server = liberty(directory, security)
+                .deploy(ShopWar.withRealmLogin(roles))
                 .deploy(ShopWar.withFormLogin(directory))
                 .deploy(ShopWar.withRealmLogin(directory))
                 .deploy(ShopWar.secured(directory, ShopWar.WITH_RELAY))
@@ -56,13 +55,22 @@ class LibertyIT extends ServerContract {
 
     @Test
     void theServersOwnUsersCanLogIn() {
-        assertRealmUserMayOperate();
+        assertAdminMayOperate(server(), "realm");
     }
 
     @Test
-    void withoutTheSecurityFeatureItIsClosed(@TempDir Path directory) throws IOException {
-        try (AppServer unsecured = liberty(directory, "").start()) {
+    void aConsumerIsAnonymousUnlessItRunsAsARole() {
+        assertCallers(server(), "[denial for UNAUTHENTICATED, invoice for billing]");
+        assertAdminMayOperate(server(), "roles");
+    }
+
+    @Test
+    void withoutTheSecurityFeatureItIsClosedAndEjbsCheckNoRoles(@TempDir Path directory) throws IOException {
+        try (AppServer unsecured = liberty(directory, "")
+                .deploy(ShopWar.withRoles(directory).path())
+                .start()) {
             assertClosed(unsecured.uri());
+            assertCallers(unsecured.uri(), "[invoice for UNAUTHENTICATED, invoice for UNAUTHENTICATED]");
         }
     }
 }

@@ -29,17 +29,17 @@ class LibertyRedeployIT {
         Path options = Files.writeString(directory.resolve("jvm.options"), "-XX:SoftRefLRUPolicyMSPerMB=0\n");
         try (AppServer server = OpenLiberty.in(directory)
                 .serverXml(Files.readString(ShopWar.EXAMPLE.resolve("server.xml"))
-                        .replace("</server>", LibertyIT.SECURITY + "</server>"))
+                        .replace("</server>", Manual.CONSOLE.block("<basicRegistry>") + "</server>"))
                 .reactiveMessaging()
                 .file("jvm.options", options)
                 .file("h2.jar", Classpath.jar("org.h2.Driver"))
                 .start()) {
-            redeploy(server, ShopWar.securedByRealm(Files.createDirectory(directory.resolve("realm"))), "olga");
+            redeploy(server, ShopWar.securedByRealm(Files.createDirectory(directory.resolve("realm"))));
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> assertThat(loadedCopies(server)).isLessThanOrEqualTo(1));
 
-            redeploy(server, ShopWar.secured(directory, ShopWar.WITH_RELAY), "admin");
+            redeploy(server, ShopWar.secured(directory, ShopWar.WITH_RELAY));
             await("the leak that docs/operations/console.md describes")
                     .during(Duration.ofSeconds(30))
                     .atMost(Duration.ofMinutes(1))
@@ -48,12 +48,12 @@ class LibertyRedeployIT {
         }
     }
 
-    private void redeploy(AppServer server, Path war, String user) throws IOException {
+    private void redeploy(AppServer server, Path war) throws IOException {
         for (int i = 0; i < DEPLOYMENTS; i++) {
             server.deploy(war);
-            Client operator = new Client(server.uri().resolve("/shop/outbox-console/"), user);
+            Client operator = new Client(server.uri().resolve("/shop/outbox-console/"), "admin");
             operator.api("resume", Map.of("channel", "payments", "reason", "test"));
-            assertThat(operator.get("audit").text()).contains(user + " resume");
+            assertThat(operator.get("audit").text()).contains("admin resume");
 
             server.undeploy(war);
         }

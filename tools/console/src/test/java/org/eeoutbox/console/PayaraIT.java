@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,11 +21,15 @@ class PayaraIT extends ServerContract {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
+        War roles = ShopWar.withRoles(directory)
+                .withFile("WEB-INF/glassfish-web.xml", Manual.SECURITY.block("<glassfish-web-app>"));
+        Manual.CONSOLE.compile("Login", roles, "shop");
         server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("payara"))
                 .deploy(ShopWar.unsecured(directory))
                 .deploy(ShopWar.withFormLogin(directory))
+                .deploy(roles.path())
                 .deploy(ShopWar.secured(directory, "(?!.*(kafka|zstd|lz4|snappy)).*"))
                 .start();
         server.awaitReady(console().resolve("../payments/0"), Duration.ofMinutes(6));
@@ -40,6 +45,12 @@ class PayaraIT extends ServerContract {
     @Override
     URI server() {
         return server.uri();
+    }
+
+    @Test
+    void aConsumerIsAnonymousUnlessItRunsAsARole() {
+        assertCallers(server(), "[denial for ANONYMOUS, invoice for billing]");
+        assertAdminMayOperate(server(), "roles");
     }
 
     @Test

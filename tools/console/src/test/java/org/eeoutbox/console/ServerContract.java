@@ -55,12 +55,27 @@ abstract class ServerContract {
                         assertThat(customer.get("../payments/" + order).body()).isEqualTo(amounts));
     }
 
-    void assertRealmUserMayOperate() {
-        Client olga = new Client(server().resolve("/realm/outbox-console/"), "olga");
-        assertThat(olga.api("resume", Map.of("channel", "payments", "reason", "test"))
+    static void assertAdminMayOperate(URI server, String application) {
+        URI console = server.resolve("/" + application + "/outbox-console/");
+        for (String stranger : List.of("", "unknown")) {
+            Reply reply = new Client(console, stranger).get("");
+            assertThat(reply.status()).as("the status for '%s'", stranger).isEqualTo(401);
+            assertThat(reply.header("WWW-Authenticate")).startsWith("Basic");
+        }
+        Client admin = new Client(console, "admin");
+        assertThat(admin.api("resume", Map.of("channel", "payments", "reason", "test"))
                         .body())
                 .contains("explanation");
-        assertThat(olga.get("audit").text()).contains("olga resume");
+        assertThat(admin.get("audit").text()).contains("admin resume");
+    }
+
+    /** Places an order as the user admin, and waits for the rows of both consumers, which name their callers. */
+    static void assertCallers(URI server, String rows) {
+        Client admin = new Client(server.resolve("/roles/"), "admin");
+        assertThat(admin.get("orders").body()).isEqualTo("[]");
+        assertThat(admin.send(admin.form("orders", Map.of())).status()).isEqualTo(204);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(admin.get("orders").body()).isEqualTo(rows));
     }
 
     static void assertClosed(URI server) {

@@ -5,6 +5,8 @@ import com.samskivert.mustache.Mustache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.Idempotent;
 import org.eeoutbox.console.billing.Billing;
 import org.eeoutbox.console.billing.OrderPlaced;
 import org.eeoutbox.console.billing.Orders;
@@ -12,6 +14,8 @@ import org.eeoutbox.console.billing.Refunds;
 import org.eeoutbox.console.incident.Checkout;
 import org.eeoutbox.console.incident.Order;
 import org.eeoutbox.console.incident.Shipping;
+import org.eeoutbox.console.roles.Invoices;
+import org.eeoutbox.console.roles.WithoutRole;
 import org.eeoutbox.console.shop.FormLogin;
 import org.eeoutbox.console.shop.Ledger;
 import org.eeoutbox.console.shop.Login;
@@ -57,12 +61,12 @@ final class ShopWar {
     }
 
     private static War shop(Path directory, String libraries) throws IOException {
-        War war = base(
-                directory.resolve("shop.war"), libraries, "outbox.attempts.max=1\nconsole.password=" + Client.PASSWORD);
-        for (Class<?> type : List.of(
-                Shop.class, Payments.class, PaymentReceived.class, Ledger.class, Login.class, OtherUsers.class)) {
+        War war = base(directory.resolve("shop.war"), libraries, "outbox.attempts.max=1");
+        for (Class<?> type :
+                List.of(Shop.class, Payments.class, PaymentReceived.class, Ledger.class, OtherUsers.class)) {
             war.withClass(type);
         }
+        Manual.CONSOLE.compile("Login", war, "shop");
         return war;
     }
 
@@ -155,12 +159,27 @@ final class ShopWar {
         return withRealmLogin(war);
     }
 
-    private static Path withRealmLogin(War war) throws IOException {
-        return war.withFile("WEB-INF/web.xml", """
-    <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
-      <login-config><auth-method>BASIC</auth-method></login-config>
-    </web-app>
-    """).path();
+    /** Has the consumer of docs/security.md and one without a role, which both call a protected EJB. Has no login yet. */
+    static War withRoles(Path directory) throws IOException {
+        War war = base(directory.resolve("roles.war"), "(?!)", "")
+                .withLibrariesOf(
+                        Path.of("../../integration-tests/servers/quickstart-local/target/shop.war"), jar -> true);
+        for (Class<?> type : List.of(
+                Shop.class,
+                Invoices.class,
+                WithoutRole.class,
+                org.eeoutbox.console.roles.Orders.class,
+                org.eeoutbox.console.roles.OrderPlaced.class)) {
+            war.withClass(type);
+        }
+        Manual.SECURITY.compile(
+                "Billing", war, Invoices.class.getPackageName(), Invoices.class, Incoming.class, Idempotent.class);
+        return war;
+    }
+
+    static Path withRealmLogin(War war) throws IOException {
+        return war.withFile("WEB-INF/web.xml", Manual.CONSOLE.block("<login-config>"))
+                .path();
     }
 
     private static War base(Path path, String libraries, String config) throws IOException {

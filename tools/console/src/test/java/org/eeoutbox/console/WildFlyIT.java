@@ -1,9 +1,11 @@
 package org.eeoutbox.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterAll;
@@ -17,18 +19,10 @@ class WildFlyIT extends ServerContract {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        Path users = Files.writeString(directory.resolve("users"), "olga=" + Client.PASSWORD);
-        Path groups = Files.writeString(directory.resolve("groups"), "olga=outbox-operator");
         server = WildFly.in(directory)
                 .reactiveMessaging()
-                .cli("""
-    /subsystem=elytron/properties-realm=ApplicationRealm:write-attribute(name=users-properties, value={path="%s", plain-text=true, digest-realm-name=ApplicationRealm})
-    /subsystem=elytron/properties-realm=ApplicationRealm:write-attribute(name=groups-properties, value={path="%s"})
-    """.formatted(users, groups))
-                .cli(
-                        "/subsystem=undertow/application-security-domain=other:write-attribute(name=integrated-jaspi, value=false)")
+                .cli(Manual.CONSOLE.block("integrated-jaspi"))
                 .deploy(ShopWar.withFormLogin(directory))
-                .deploy(ShopWar.withRealmLogin(directory))
                 .deploy(ShopWar.secured(directory, ShopWar.WITH_RELAY))
                 .deploy(ShopWar.unsecured(directory))
                 .start();
@@ -47,7 +41,31 @@ class WildFlyIT extends ServerContract {
     }
 
     @Test
-    void theServersOwnUsersCanLogIn() {
-        assertRealmUserMayOperate();
+    void withTheManualsSettingTheLoginCausesNoWarning() throws IOException {
+        assertThat(as("").get("").status()).isEqualTo(401);
+        assertThat(server.logText()).doesNotContain("OUTBOX-180");
+    }
+
+    @Test
+    void loginsAndRolesOnTheServersDefaults(@TempDir Path directory) throws IOException {
+        try (AppServer defaults = WildFly.in(directory)
+                .runShell(Manual.CONSOLE.block("add-user.sh"))
+                .deploy(ShopWar.withRealmLogin(ShopWar.withRoles(directory)))
+                .deploy(ShopWar.withFormLogin(directory))
+                .start()) {
+            assertAdminMayOperate(defaults.uri(), "roles");
+            assertCallers(defaults.uri(), "[denial for anonymous, invoice for anonymous]");
+            assertThat(defaults.logText()).doesNotContain("OUTBOX-180");
+
+            Client client = new Client(defaults.uri().resolve("/form/outbox-console/"), "");
+            assertThat(client.get("").body()).isEqualTo("Please log in");
+            Map<String, String> login = Map.of("j_username", "viewer", "j_password", Client.PASSWORD);
+            assertThat(client.send(client.form("../j_security_check", login)).status())
+                    .isEqualTo(500);
+            assertThat(defaults.logText())
+                    .containsOnlyOnce("OUTBOX-180")
+                    .contains(
+                            "ELY01177", Manual.CONSOLE.block("integrated-jaspi").strip());
+        }
     }
 }

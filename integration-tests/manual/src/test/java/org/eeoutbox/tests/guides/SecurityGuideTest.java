@@ -9,8 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SecurityGuideTest {
+    private static final String ON_SERVERS = "The console's PayaraIT, WildFlyIT and LibertyIT run it.";
+
     @RegisterExtension
-    static final Guide PAGE = new Guide("security.md");
+    static final Guide PAGE = new Guide("security.md")
+            .notRun("@RunAs", ON_SERVERS)
+            .notRun("<glassfish-web-app>", ON_SERVERS)
+            .notRun("<application-bnd", ON_SERVERS)
+            .notRun("BILLING_PASSWORD", ON_SERVERS);
 
     private static final String IBAN = "DE02120300000000202051";
 
