@@ -1,11 +1,8 @@
 package org.eeoutbox.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -108,10 +105,6 @@ class AccessTest extends EmbeddedConsole {
     @Test
     void theClosedPageAndTheDocsShowTheLoginThatTheServerTestsUse() throws IOException {
         String login = UNSECURED.get("").html().expectFirst("pre").wholeText();
-        assertThat(Path.of("src/test/java/org/eeoutbox/console/shop/Login.java"))
-                .content(UTF_8)
-                .contains(login);
-        assertThat(Files.readString(Path.of("../../docs/operations/console.md")))
-                .contains(login);
+        assertThat(Manual.CONSOLE.block("class Login")).contains(login);
     }
 }
