@@ -8,11 +8,16 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxOperations;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterAll;
@@ -55,6 +60,35 @@ class H2OperationsTest extends BulkContract {
                 .hasMessageContaining("outcome is unknown: check with 'show'");
         assertThat(waiting()).containsExactly(event.id() + " retry 0");
         assertThat(tables.rows("SELECT id FROM outbox_audit")).hasSize(1);
+    }
+
+    @Test
+    void committedActionsAreLoggedWithoutTheirReasonAndAggregate() throws SQLException {
+        Event event = tables.quarantined(Event.unordered("jane@example.com"), "x", "x");
+        tables.quarantined(Event.unordered("jane@example.com"), "x", "x");
+        tables.quarantined(Event.unordered("jane@example.com"), "x", "x");
+        OutboxOperations forger = new OperationsDatabase(
+                        pool, new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT))
+                .as("%s{0}\nOUTBOX-201");
+        List<String> log = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.operations");
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        try {
+            operations.discard(event.id(), WHY.asDryRun());
+            operations.republish(event.id(), WHY);
+            operations.discard(EventCriteria.in(EventState.QUARANTINED), WHY, progress -> {});
+            forger.resume("orders@billing", WHY);
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(log)
+                .containsExactly(
+                        "OUTBOX-177 The operator 'alice' has run 'republish' on event " + event.id()
+                                + " of channel 'orders'.",
+                        "OUTBOX-177 The operator 'alice' has run 'discard' on 2 events of channel 'orders'.",
+                        "OUTBOX-177 The operator '%s{0}?OUTBOX-201' has run 'resume' on channel 'orders' for the"
+                                + " consumer 'billing', which has changed nothing.");
     }
 
     private static Connection losingAnswers(Connection connection) {

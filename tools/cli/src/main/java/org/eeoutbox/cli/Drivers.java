@@ -24,14 +24,17 @@ final class Drivers {
     private static final Map<String, String> NOT_BUNDLED =
             Map.of("mysql", "com.mysql:mysql-connector-j", "mariadb", "org.mariadb.jdbc:mariadb-java-client");
 
-    /** A field, because a logger loses its level when it is garbage collected. */
+    /** Fields, because a logger loses its level when it is garbage collected. */
     private static final Logger POSTGRESQL_LOG = Logger.getLogger("org.postgresql");
+
+    private static final Logger ACTION_LOG = Logger.getLogger("org.eeoutbox.operations");
 
     private Drivers() {}
 
-    /** pgJDBC logs a malformed URL with its password, and MariaDB's driver repeats every error. */
+    /** pgJDBC logs a malformed URL with its password, MariaDB's driver repeats every error, and the operations repeat every result. */
     static void disableLogging() {
         POSTGRESQL_LOG.setLevel(Level.OFF);
+        ACTION_LOG.setLevel(Level.OFF);
         System.setProperty("mariadb.logging.disable", "true");
     }
 

@@ -66,13 +66,14 @@ final class SchemaMigrateCommand extends BaseCommand {
                                     SchemaStatus.check(connection, scripts, true)),
                             this::keepWaiting);
         } catch (SQLException e) {
+            String state = e.getSQLState() == null ? "" : " (SQLState " + e.getSQLState() + ")";
             String consequence = atomic
                     ? "Nothing was changed."
                     : "This database cannot roll back DDL. If a second run does not continue, take the remaining"
                             + " statements from 'outboxctl schema print'.";
             throw new OutboxStoreException(
-                    "The migration failed (SQLState " + e.getSQLState() + "): " + e.getMessage()
-                            + "\nCheck that the user owns the schema. " + consequence,
+                    "The migration failed" + state + ": " + e.getMessage() + "\nCheck that the user owns the schema. "
+                            + consequence,
                     e);
         }
     }

@@ -39,6 +39,17 @@ class RunnableJarIT {
     }
 
     @Test
+    void anActionPrintsNoLogMessage() {
+        run("schema", "migrate", "--url", "jdbc:h2:./shop");
+
+        Answer answer = run("pause", "orders", "--reason", "a test", "--url", "jdbc:h2:./shop");
+
+        assertThat(answer.out() + answer.err())
+                .contains("Unknown channel 'orders'")
+                .doesNotContain("OUTBOX-");
+    }
+
+    @Test
     void printsTheVersionOfItsManifest() throws IOException {
         Answer answer = run("--version");
         try (JarFile jar = new JarFile(directory.resolve("outboxctl.jar").toFile())) {

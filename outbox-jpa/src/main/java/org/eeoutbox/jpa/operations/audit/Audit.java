@@ -143,5 +143,6 @@ public final class Audit {
                         "INSERT INTO outbox_audit (at, " + String.join(", ", columns.keySet())
                                 + ") VALUES (CURRENT_TIMESTAMP, " + Sql.repeat("?", columns.size()) + ")",
                         columns.values().toArray());
+        session.log().add(columns, done);
     }
 }

@@ -1,7 +1,10 @@
 package org.eeoutbox.jpa.operations.tables;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.AggregateKey;
@@ -25,7 +28,16 @@ public record Operator(
 
     /** Commits the work, or rolls a dry run back. */
     public <T> T run(String what, boolean dryRun, Session.Work<T> work) {
-        return runner.commitRetrying(what, dryRun, sql -> work.in(new Session(sql, this)));
+        AtomicReference<ActionLog> ofLastAttempt = new AtomicReference<>(new ActionLog());
+        T result = runner.commitRetrying(what, dryRun, sql -> {
+            Session session = new Session(sql, this);
+            ofLastAttempt.set(session.log());
+            return work.in(session);
+        });
+        if (!dryRun) {
+            requireNonNull(ofLastAttempt.get()).committed();
+        }
+        return result;
     }
 
     /** The time by the database's clock. */

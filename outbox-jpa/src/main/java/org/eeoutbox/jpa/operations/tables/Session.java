@@ -33,6 +33,7 @@ public final class Session {
     private final Operator operator;
     private final Dialect dialect;
     private final Map<ShardId, Transitions> shards = new HashMap<>();
+    private final ActionLog log = new ActionLog();
     private int version;
 
     Session(Sql sql, Operator operator) {
@@ -52,6 +53,11 @@ public final class Session {
     /** The operator's name. */
     public String actor() {
         return operator.name();
+    }
+
+    /** What is logged if this transaction commits. */
+    public ActionLog log() {
+        return log;
     }
 
     public EventReader events() {
