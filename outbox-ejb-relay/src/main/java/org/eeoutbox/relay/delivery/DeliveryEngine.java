@@ -73,6 +73,8 @@ public final class DeliveryEngine {
         }
     }
 
+    private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
+
     private final ConsumerRegistry registry;
     private final Routes routes;
     private final WorkerThreads threads;
@@ -283,7 +285,7 @@ public final class DeliveryEngine {
     /**
      * Stops the relay while local consumers can still finish, and lets received events finish that lie before started ones,
      * which would otherwise come again. From now on a failure costs its event no attempt, since the
-     * consumer's beans may be gone. Calls that run beyond the grace are interrupted.
+     * consumer's beans may be gone. Calls that run beyond the grace are interrupted, and get a moment to roll back.
      */
     public void stop(Duration grace, Runnable stopRelay) {
         long deadline = System.nanoTime() + grace.toNanos();
@@ -295,6 +297,8 @@ public final class DeliveryEngine {
             subscribers.forEach(subscriber -> subscriber.awaitDrained(deadline));
             schedulers.values().forEach(Scheduler::stop);
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
+            long rolledBack = System.nanoTime() + ROLLBACK_TIME.toNanos();
+            schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
             registry.channels().forEach(ConsumerChannel::close);
         }
     }

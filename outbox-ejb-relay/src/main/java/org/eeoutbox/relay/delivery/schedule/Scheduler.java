@@ -109,6 +109,7 @@ public final class Scheduler {
     private boolean supervisorIsIdle;
     private boolean capacityGrew;
     private boolean stopped;
+    private volatile boolean closed;
 
     public Scheduler(
             ConsumerSettings settings, CallThreads threads, LongSupplier nanoClock, Batcher batcher, Gate gate) {
@@ -160,6 +161,10 @@ public final class Scheduler {
                 run.interrupt("its event was discarded, repaired or taken by another node", clock.getAsLong());
             });
         });
+    }
+
+    public ConsumerSettings settings() {
+        return settings;
     }
 
     /** The job's current call, if it is in one. */
@@ -244,6 +249,9 @@ public final class Scheduler {
         } catch (Throwable e) { // Also a checked exception that a container throws undeclared.
             unexpected(e);
         }
+        if (closed) {
+            return;
+        }
         locked(() -> release(run, execution.next));
         Runnable finish = execution.next.finish();
         if (finish != null && !run.abandoned) {
@@ -282,7 +290,7 @@ public final class Scheduler {
         public boolean end() {
             boolean stillOurs = read(() -> {
                 run.end(clock.getAsLong());
-                return !run.abandoned && !run.cancelled;
+                return !run.abandoned && !run.cancelled && !closed;
             });
             Thread.interrupted();
             return stillOurs;
@@ -290,7 +298,9 @@ public final class Scheduler {
     }
 
     private void unexpected(Throwable cause) {
-        ConsumerLog.UNEXPECTED.limited(limiter, "", cause, settings.channel());
+        if (!closed) {
+            ConsumerLog.UNEXPECTED.limited(limiter, "", cause, settings.channel());
+        }
     }
 
     private void release(Run run, Job.Next next) {
@@ -408,6 +418,20 @@ public final class Scheduler {
 
     /** Lets running calls finish until a {@link System#nanoTime()}, and then interrupts them. */
     public void join(long deadline) {
+        awaitThreads(deadline);
+        locked(() -> runs.forEach(run -> run.interrupt("the application is stopping", clock.getAsLong())));
+    }
+
+    /**
+     * Lets the interrupted calls roll back until a {@link System#nanoTime()}, while the application's beans and classes still exist.
+     * A thread that returns later only ends.
+     */
+    public void close(long deadline) {
+        awaitThreads(deadline);
+        closed = true;
+    }
+
+    private void awaitThreads(long deadline) {
         List<Thread> remaining = read(threads::all);
         try {
             for (Thread thread : remaining) {
@@ -416,7 +440,6 @@ public final class Scheduler {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        locked(() -> runs.forEach(run -> run.interrupt("the application is stopping", clock.getAsLong())));
     }
 
     private <T> T read(Supplier<T> query) {
