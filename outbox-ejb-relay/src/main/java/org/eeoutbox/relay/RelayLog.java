@@ -9,10 +9,7 @@ import org.eeoutbox.internal.log.LogMessage;
  */
 public enum RelayLog implements LogMessage {
     /** The relay runs. */
-    STARTED(
-            200,
-            Level.INFO,
-            "Relay started for channels %s: %s per channel, batches of up to %s, a heartbeat every %s."),
+    STARTED(200, Level.INFO, "Relay started for %s: %s per channel, batches of up to %s, a heartbeat every %s."),
     /** It has ended. */
     STOPPED(201, Level.INFO, "The relay has stopped."),
     /** Another part of the system publishes. */
@@ -39,26 +36,26 @@ public enum RelayLog implements LogMessage {
             "An external reader publishes ('outbox.relay=external'); this node stores events and "
                     + "deletes them once they are read."),
     /** Sends fail. */
-    SEND_FAILED(210, Level.WARNING, "Channel '%s' failed to send event %s: %s%s"),
+    SEND_FAILED(210, Level.WARNING, "Channel %s failed to send event %s: %s%s"),
     /** No send succeeds. */
-    PAUSED(211, Level.WARNING, "Channel '%s' is unavailable; events stay in the outbox until it recovers: %s%s"),
+    PAUSED(211, Level.WARNING, "Channel %s is unavailable; events stay in the outbox until it recovers: %s%s"),
     /** The channel is back. */
-    RESUMED(212, Level.INFO, "Channel '%s' is available again."),
+    RESUMED(212, Level.INFO, "Channel %s is available again."),
     /** The broker is slow. */
     HOLD_ENDED(
             213,
             Level.WARNING,
-            "Channel '%s' has not acked %s events of shard %s in time; they and their successors "
+            "Channel %s has not acked %s events of shard %s in time; they and their successors "
                     + "wait. Check that the broker is running, is not overloaded, and has the configured "
                     + "address. On a local channel, look for a slow consumer.%s"),
     /** A duplicate is likely. */
     ACKED_TOO_LATE(
-            214, Level.WARNING, "Channel '%s' acked event %s after the send timeout; it may be published twice.%s"),
+            214, Level.WARNING, "Channel %s acked event %s after the send timeout; it may be published twice.%s"),
     /** A duplicate is likely. */
     SETTLED_ELSEWHERE(
             215,
             Level.WARNING,
-            "%2$s events of channel '%1$s' were already settled, by another relay or before a "
+            "%2$s events of channel %1$s were already settled, by another relay or before a "
                     + "connection failure; they may be published twice.%3$s"),
     /** An event failed through its own fault. */
     POSTPONED(216, Level.WARNING, "%s (attempts counted: %s); retrying in %s. Cause: %s%s"),
@@ -93,7 +90,7 @@ public enum RelayLog implements LogMessage {
     /** The outbox calls a connector itself. */
     DIRECT(224, Level.INFO, "Channel '%s' uses the connector '%s' directly, without Reactive Messaging."),
     /** A fault in the relay or its surroundings. */
-    WORKER_FAILED(230, Level.ERROR, "Unexpected error in a worker of channel '%s'; the worker continues.%s"),
+    WORKER_FAILED(230, Level.ERROR, "Unexpected error in a worker of channel %s; the worker continues.%s"),
     /** The heartbeat went wrong. */
     HEARTBEAT_FAILED(231, Level.ERROR, "Unexpected error in the relay's heartbeat; the relay continues."),
     /** What watches the relay went wrong. */
@@ -102,15 +99,12 @@ public enum RelayLog implements LogMessage {
     STOPPED_UNANSWERED(
             240,
             Level.WARNING,
-            "Channel '%s' is stopping with %s unacked events; they stay in the outbox and may be "
-                    + "published twice."),
+            "Channel %s is stopping with %s unacked events; they stay in the outbox and may be " + "published twice."),
     /** A key under {@code mp.messaging} is not read. */
     IGNORED_KEY(250, Level.WARNING, "%s"),
     /** Such a key is meant for encryption or authentication. */
     IGNORED_SECURITY_KEY(
             251, Level.ERROR, "%s This is a security setting: the connection may be unencrypted or unauthenticated."),
-    /** Such a key is a connector in shared settings, for a channel whose name is close to a local one's. */
-    SIMILAR_CHANNEL(382, Level.ERROR, "%s"),
     /** A consumer's class is no bean. */
     NO_BEAN(
             261,
@@ -157,6 +151,12 @@ public enum RelayLog implements LogMessage {
 
     /** The same message, beginning with the name of the listed store that it is about. */
     public LogMessage inStore(String store) {
+        return inStore(this, store);
+    }
+
+    /** The same for any message. */
+    public static LogMessage inStore(LogMessage message, String store) {
+        Definition definition = message.definition();
         Definition named = new Definition(
                 definition.logger(),
                 definition.id(),

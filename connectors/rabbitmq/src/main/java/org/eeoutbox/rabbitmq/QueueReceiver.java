@@ -56,6 +56,10 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private volatile @Nullable Session current;
 
+    // Whether the log still lacks the end of what it has last reported. Only the receive loop uses them.
+    private boolean awaitsSubscription = true;
+    private boolean awaitsBinding;
+
     QueueReceiver(Source source) {
         this.source = source;
     }
@@ -103,7 +107,7 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     }
 
     private void logDisconnect(String reason) {
-        RabbitLog.DISCONNECTED.limited(
+        awaitsSubscription |= RabbitLog.DISCONNECTED.limited(
                 limiter, "", null, source.channel(), source.connections().endpoint(), reason);
     }
 
@@ -148,17 +152,19 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
                     (tag, delivery) -> received(delivery),
                     tag -> fail(new IOException("the queue was deleted or is unavailable")));
             reportReceiving();
-            RabbitLog.CONSUMING.limited(
-                    limiter,
-                    "",
-                    null,
-                    source.channel(),
-                    queue,
-                    source.connections().endpoint());
+            if (awaitsSubscription) {
+                awaitsSubscription = false;
+                RabbitLog.CONSUMING.log(
+                        source.channel(), queue, source.connections().endpoint());
+            }
         }
 
         private void reportReceiving() {
             loop.status().receiving("consumes the queue '" + source.queue().name() + "'");
+            if (awaitsBinding) {
+                awaitsBinding = false;
+                RabbitLog.BOUND.log(source.channel(), source.queue().name());
+            }
         }
 
         private void received(Delivery delivery) {
@@ -218,7 +224,7 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
             } catch (IOException e) {
                 String cause = "Cannot bind the queue '" + source.queue().name() + "': " + Replies.describe(e);
                 loop.status().notReceiving(cause);
-                RabbitLog.UNBOUND.limited(limiter, "", null, source.channel(), cause);
+                awaitsBinding |= RabbitLog.UNBOUND.limited(limiter, "", null, source.channel(), cause);
             }
         }
 

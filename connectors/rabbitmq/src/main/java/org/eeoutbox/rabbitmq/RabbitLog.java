@@ -19,7 +19,8 @@ enum RabbitLog implements LogMessage {
             "Channel '%s' has received a message that was returned to the queue '%s' %d times. Each reconnection or consumer"
                     + " timeout counts for all prefetched messages, and a quorum queue drops them at its delivery limit, by"
                     + " default 20. Fix the failing consumer, or raise the limit."),
-    UNBOUND(516, Level.WARNING, "Channel '%s' may be missing new events, and keeps trying. %s");
+    UNBOUND(516, Level.WARNING, "Channel '%s' may be missing new events, and keeps trying. %s"),
+    BOUND(517, Level.INFO, "Channel '%s' has bound its queue '%s' again.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

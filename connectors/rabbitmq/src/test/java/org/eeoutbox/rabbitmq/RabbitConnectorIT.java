@@ -313,6 +313,8 @@ class RabbitConnectorIT {
         Supplier<Message<?>> in = subscribe(wiring.incoming("rebound"));
         awaitState("rebound", State.RECEIVING);
 
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
         admin.run(channel -> channel.exchangeDelete("rebound"));
         awaitState("rebound", State.NOT_RECEIVING);
         assertThat(wiring.status("rebound").detail()).contains("no exchange 'rebound'");
@@ -324,6 +326,26 @@ class RabbitConnectorIT {
         }
         assertThat(number(in.get())).isZero();
         awaitState("rebound", State.RECEIVING);
+        awaitLog(log, "OUTBOX-516", "OUTBOX-517");
+    }
+
+    @Test
+    void aReconnectionSoonAfterTheStartIsLogged() throws Exception {
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        subscribe(wiring.incoming("recreated"));
+        awaitState("recreated", State.RECEIVING);
+
+        admin.run(channel -> channel.queueDelete("recreated"));
+
+        awaitLog(log, "OUTBOX-513", "OUTBOX-512", "OUTBOX-513");
+    }
+
+    private static void awaitLog(Queue<String> log, String... ids) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(log)
+                        .extracting(line -> line.substring(0, "OUTBOX-nnn".length()))
+                        .endsWith(ids));
     }
 
     private void awaitState(String channel, State state) {

@@ -138,6 +138,8 @@ public enum Setting {
     HEALTH_MAX_AGE("outbox.health.max-age", "10min", "0s", "365d"),
     /** How often health probes the database. */
     HEALTH_PROBE_INTERVAL("outbox.health.probe-interval", "5s", "0s", "1h"),
+    /** Whether a log message about an event names its aggregate. */
+    LOG_AGGREGATE_ID("outbox.log.aggregate-id", "false"),
 
     /** The replication slot of an external relay. */
     EXTERNAL_SLOT("outbox.external.slot", ""),

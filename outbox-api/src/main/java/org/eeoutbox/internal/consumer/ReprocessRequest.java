@@ -124,4 +124,15 @@ public final class ReprocessRequest {
                 request.shard(),
                 request.position()));
     }
+
+    /**
+     * Reads the sequence of the event that {@link #ofEvent} was given.
+     *
+     * @param headers of a row on a consumer's channel
+     * @return empty unless the row is a request that repeats the producer's row of an ordered event
+     */
+    public static Optional<String> sequence(Map<String, String> headers) {
+        String[] columns = headers.getOrDefault(ROW, "").split(" ", -1);
+        return columns.length == 3 ? Optional.of(columns[1]) : Optional.empty();
+    }
 }

@@ -74,12 +74,14 @@ public interface LogMessage {
      * @param kind what makes messages alike
      * @param cause the exception, if any
      * @param parts the format's arguments
+     * @return whether it was logged
      */
-    default void limited(LogLimiter limiter, String kind, @Nullable Throwable cause, @Nullable Object... parts) {
+    default boolean limited(LogLimiter limiter, String kind, @Nullable Throwable cause, @Nullable Object... parts) {
         String suppressed = limiter.admit(definition().id() + kind);
         if (suppressed != null) {
             definition().log(format(parts) + suppressed, cause);
         }
+        return suppressed != null;
     }
 
     /**
@@ -88,11 +90,13 @@ public interface LogMessage {
      * @param limiter counts the suppressed messages
      * @param kind what makes messages alike
      * @param parts supplies the format's arguments
+     * @return whether it was logged
      */
-    default void limited(LogLimiter limiter, String kind, Supplier<List<Object>> parts) {
+    default boolean limited(LogLimiter limiter, String kind, Supplier<List<Object>> parts) {
         String suppressed = limiter.admit(definition().id() + kind);
         if (suppressed != null) {
             definition().log(format(parts.get().toArray()) + suppressed, null);
         }
+        return suppressed != null;
     }
 }

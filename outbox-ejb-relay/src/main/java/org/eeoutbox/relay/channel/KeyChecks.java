@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.channel;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,6 +11,7 @@ import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
@@ -22,6 +24,10 @@ import org.jspecify.annotations.NullMarked;
 /** Lists what a plan reads, and reports the configured keys that are left over. */
 @NullMarked
 record KeyChecks(DeploymentFacts facts) {
+
+    /** A connector in shared settings is for a channel whose name is close to a local one's. */
+    private static final LogMessage SIMILAR_CHANNEL =
+            () -> new LogMessage.Definition("org.eeoutbox.relay", 382, Level.ERROR, "%s");
 
     private static final String STRICT = Setting.MESSAGING_STRICT.key();
 
@@ -61,10 +67,10 @@ record KeyChecks(DeploymentFacts facts) {
                             + " because '" + STRICT + "' is set. Correct or remove each key.");
         }
         for (IgnoredKey each : ignored) {
-            RelayLog log =
+            LogMessage log =
                     switch (each.kind()) {
                         case SECURITY -> RelayLog.IGNORED_SECURITY_KEY;
-                        case CONNECTOR -> RelayLog.SIMILAR_CHANNEL;
+                        case CONNECTOR -> SIMILAR_CHANNEL;
                         case SETTING, CHANNEL -> RelayLog.IGNORED_KEY;
                     };
             log.log(each.message());

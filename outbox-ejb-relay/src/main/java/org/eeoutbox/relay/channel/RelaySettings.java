@@ -13,6 +13,7 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.consumer.RetrySettings;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
@@ -27,6 +28,7 @@ import org.eeoutbox.relay.health.HealthSettings;
  * @param source the CloudEvents source of all events; a URI reference, not empty
  * @param health how its health is judged
  * @param throttle whether backlogs yield to the application's transactions
+ * @param names how the log names events
  */
 public record RelaySettings(
         RelayConfig relay,
@@ -35,7 +37,8 @@ public record RelaySettings(
         Duration stopGrace,
         String source,
         HealthSettings health,
-        boolean throttle) {
+        boolean throttle,
+        EventNames names) {
 
     static final String SEND_TIMEOUT_KEY = Setting.RELAY_SEND_TIMEOUT.key();
 
@@ -81,7 +84,8 @@ public record RelaySettings(
                 settings.get(Setting.RELAY_STOP_GRACE).duration(),
                 source(settings),
                 health(settings),
-                settings.get(Setting.RELAY_THROTTLE).flag());
+                settings.get(Setting.RELAY_THROTTLE).flag(),
+                EventNames.read(settings));
     }
 
     private static HealthSettings health(ConfigReader settings) {

@@ -124,7 +124,7 @@ public final class ConsumerChannel {
         }
         if (consumers.get(0).equals(consumer)) {
             ConsumerLog skipped = isLocal() ? ConsumerLog.UNDELIVERED : ConsumerLog.UNKNOWN_TYPE;
-            skipped.limited(limiter, "", null, event.attribute("id").orElse("without id"), name(), event.type());
+            skipped.limited(limiter, "", null, settings().names().of(event), name(), event.type());
         }
     }
 

@@ -15,18 +15,18 @@ public enum ConsumerLog implements LogMessage {
             Level.WARNING,
             "The consumers of channel '%s' receive nothing on this server: the channel has no connector, and local delivery needs 'outbox.relay=polling'."),
     UNKNOWN_TYPE(322, Level.INFO, "Skipped event %s on channel '%s': no consumer takes its type, '%s'."),
-    FAILED(323, Level.WARNING, "The consumer %s failed on event %s of channel '%s'."),
-    EXHAUSTED(324, Level.ERROR, "Event %s on channel '%s' has failed %s and %s."),
+    FAILED(323, Level.WARNING, "The consumer '%s' (%s) failed on event %s of channel '%s'."),
+    EXHAUSTED(324, Level.ERROR, "Event %s on channel '%s' has failed %s%s and %s."),
     CONNECTOR_FAILED(325, Level.ERROR, "The connector of channel '%s' %s."),
     POOL_EXHAUSTED(
             326,
             Level.WARNING,
-            "Local delivery on channel '%s' is waiting for a database connection. The pool needs one for each of 'outbox.relay.workers', and one for each concurrent call."),
+            "Local delivery on channel %s is waiting for a database connection. The pool needs one for each of 'outbox.relay.workers', and one for each concurrent call."),
     ONLY_CONSUMED(
             327,
             Level.INFO,
             "Channel '%s' is not relayed, since the application only consumes its events. If it fires them too, name the channel in 'outbox.channels'."),
-    RETRYING(328, Level.WARNING, "Retrying event %s on channel '%s': %s"),
+    RETRYING(328, Level.WARNING, "Retrying event %s on channel '%s'%s: %s"),
     UNDELIVERED(
             329,
             Level.WARNING,
@@ -42,11 +42,11 @@ public enum ConsumerLog implements LogMessage {
     SLOW(
             332,
             Level.WARNING,
-            "The consumer %s has been running for %s with event %s of channel '%s', at %s. If it hangs, set '%s'."),
+            "The consumer '%s' (%s) has been running for %s with event %s of channel '%s', at %s. If it hangs, set '%s'."),
     UNCLAIMED(
             333,
             Level.WARNING,
-            "Event %s on the local channel '%s' waits for a deployment that knows it, and so do the later events of its aggregate. %s Deploy its consumer, discard it, or set 'outbox.consumer.%2$s.unknown-types' to 'skip'."),
+            "Event %s of channel %s waits for a deployment that knows it, and so do the later events of its aggregate. %s Deploy its consumer, discard it, or set 'outbox.consumer.%s.unknown-types' to 'skip'."),
     PARKED(
             334,
             Level.WARNING,
@@ -63,7 +63,7 @@ public enum ConsumerLog implements LogMessage {
     WAITS(
             338,
             Level.WARNING,
-            "The consumer %s has asked to get event %s of channel '%s' again in %s. The later events of its aggregate wait too. Cause: %s"),
+            "The consumer '%s' (%s) has asked to get event %s of channel '%s' again in %s. The later events of its aggregate wait too. Cause: %s"),
     RETIRED(
             339,
             Level.WARNING,
@@ -103,6 +103,11 @@ public enum ConsumerLog implements LogMessage {
             361,
             Level.WARNING,
             "The method %s.%s receives nothing, since @Incoming stands only in the interface %s. Put it on the bean's method."),
+    STORE_RELEASED(363, Level.INFO, "Channel '%s' no longer holds back the events of the store '%s'."),
+    UNPINNED_GROUP(
+            364,
+            Level.INFO,
+            "The consumer group of channel '%s' is derived from its consumers' names, and a new group would process the whole topic again. This line pins it: %sgroup.id=%s"),
     NOT_PARKED(
             380,
             Level.WARNING,

@@ -296,12 +296,13 @@ public final class ConsumerPlanner {
                         .map(group -> ", in the group '" + group + "'")
                         .orElse("");
         notices.add(Notice.of(ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
-        if (facts.groupName(channel).isEmpty()
-                && source.defaults().containsKey("group.id")
+        if (source.defaults().containsKey("group.id")
                 && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
                         .value("group.id")
                         .isEmpty()) {
-            notices.add(Notice.of(ConsumerLog.DERIVED_GROUP, channel, source.prefix(), facts.group(channel)));
+            ConsumerLog advice =
+                    facts.groupName(channel).isEmpty() ? ConsumerLog.DERIVED_GROUP : ConsumerLog.UNPINNED_GROUP;
+            notices.add(Notice.of(advice, channel, source.prefix(), facts.group(channel)));
         }
         return notices;
     }

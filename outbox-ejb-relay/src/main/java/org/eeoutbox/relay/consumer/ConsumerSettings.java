@@ -7,6 +7,8 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.AbortPolicy;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.relay.EventNames;
 
 /**
  * The keys {@code outbox.consumer.<channel>.*} of one channel, or else the general ones, read and checked once.
@@ -26,7 +28,8 @@ public record ConsumerSettings(
         String timeoutKey,
         int batchSize,
         AbortPolicy abortPolicy,
-        ForeignFormat foreign) {
+        ForeignFormat foreign,
+        EventNames names) {
 
     /** What happens to an event that no consumer takes. */
     public enum UnknownTypes {
@@ -62,7 +65,8 @@ public record ConsumerSettings(
                 timeout.key(),
                 value(config, Setting.CONSUMER_BATCH_SIZE, channel).number(),
                 AbortPolicy.read(config, Setting.CONSUMER_ABORTED_TRANSACTION.key(channel)),
-                ForeignFormat.read(config, channel));
+                ForeignFormat.read(config, channel),
+                EventNames.read(config));
     }
 
     /** The channel's own key, unless only the general one is set. */
@@ -91,6 +95,11 @@ public record ConsumerSettings(
     /** The full key of one of this channel's attributes. */
     public String key(String attribute) {
         return key(channel, attribute);
+    }
+
+    /** How the log names one of the channel's events. */
+    public String nameOf(Envelope event) {
+        return names.of(event.metadata());
     }
 
     /** Whether a broker's channel takes further events before it has acked one. */

@@ -14,6 +14,7 @@ import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.consumer.Requests;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnTenants {
 
     private static final LogMessage KEPT = () -> new LogMessage.Definition(
-            "org.eeoutbox.relay", 360, Level.WARNING, "Event %s of channel '%s' is kept and not published. %s");
+            "org.eeoutbox.relay", 360, Level.WARNING, "Event %s of channel %s is kept and not published. %s");
 
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_TENANTS = 100_000;
@@ -42,21 +43,23 @@ public final class OwnTenants {
     private final Store store;
     private final Stores stores;
     private final Requests requests;
+    private final EventNames names;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
-    private OwnTenants(Destinations destinations, Store store, Instance<Object> beans) {
+    private OwnTenants(Destinations destinations, Store store, Instance<Object> beans, EventNames names) {
         this.destinations = destinations;
         this.store = store;
+        this.names = names;
         this.stores = beans.select(Stores.class).get();
         this.requests = new Requests(beans);
     }
 
     /** Adds the check to a store's destinations. Does not block. */
-    public static Destinations only(Destinations destinations, Store store, Instance<Object> beans) {
+    public static Destinations only(Destinations destinations, Store store, Instance<Object> beans, EventNames names) {
         return store.name().equals(Tenants.DEFAULT_STORE)
                 ? destinations
-                : destinations.keeping(new OwnTenants(destinations, store, beans)::whyKept);
+                : destinations.keeping(new OwnTenants(destinations, store, beans, names)::whyKept);
     }
 
     private Optional<Destinations.Kept> whyKept(OutboxEvent event) {
@@ -68,7 +71,13 @@ public final class OwnTenants {
                 .map(reason -> new Destinations.Kept(
                         Failed.WRONG_STORE,
                         reason,
-                        () -> KEPT.limited(limiter, "", null, event.id(), event.channel(), Log.oneLine(reason))));
+                        () -> KEPT.limited(
+                                limiter,
+                                "",
+                                null,
+                                names.of(event),
+                                EventNames.channel(event.channel()),
+                                Log.oneLine(reason))));
     }
 
     /** A retired tenant needs no store. Its events for consumers go on to their delivery, which drops them. */

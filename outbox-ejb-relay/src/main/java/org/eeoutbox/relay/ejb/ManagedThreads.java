@@ -2,7 +2,12 @@ package org.eeoutbox.relay.ejb;
 
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import java.lang.management.ManagementFactory;
+import java.util.Locale;
 import java.util.concurrent.Executor;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.ObjectName;
 import org.eeoutbox.relay.node.Host;
 
 /**
@@ -29,6 +34,18 @@ final class ManagedThreads implements Host {
     public Executor parts() {
         Executor context = contexts.currentContextExecutor();
         return work -> new Part(work).runIn(context);
+    }
+
+    /** Of the supported servers only WildFly stops its timers. It publishes its state even without the JMX subsystem. */
+    @Override
+    public boolean isSuspended() {
+        try {
+            Object state = ManagementFactory.getPlatformMBeanServer()
+                    .getAttribute(new ObjectName("jboss.root:type=state"), "RunningState");
+            return String.valueOf(state).toLowerCase(Locale.ROOT).contains("suspend");
+        } catch (JMException | JMRuntimeException | SecurityException anotherServer) {
+            return false;
+        }
     }
 
     private static final class Part implements Runnable {

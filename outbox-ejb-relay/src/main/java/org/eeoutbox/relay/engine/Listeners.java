@@ -59,6 +59,11 @@ final class Listeners implements RelayListener {
     }
 
     @Override
+    public void recovered(OutboxEvent event) {
+        tell(listener -> listener.recovered(event));
+    }
+
+    @Override
     public void aborted(OutboxEvent event) {
         tell(listener -> listener.aborted(event));
     }

@@ -22,7 +22,8 @@ public final class RedactedException extends Exception {
     private RedactedException(Throwable original) {
         super(original.getClass().getName()
                 + (original instanceof SQLException sql
-                        ? ", SQL state " + sql.getSQLState() + ", error code " + sql.getErrorCode()
+                        ? (sql.getSQLState() == null ? "" : ", SQL state " + sql.getSQLState()) + ", error code "
+                                + sql.getErrorCode()
                         : "")
                 + " (message withheld: the event is encrypted)");
         this.original = original;

@@ -57,6 +57,9 @@ public interface RelayListener {
      */
     default void replayed(OutboxEvent event, long nanos) {}
 
+    /** An event that an earlier claim had tried in vain has been acked. {@link #acked} follows. */
+    default void recovered(OutboxEvent event) {}
+
     /**
      * A send failed: the event was refused, or not confirmed in time. What follows from it is told when it is settled.
      *

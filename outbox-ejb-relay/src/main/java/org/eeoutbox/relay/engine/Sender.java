@@ -274,6 +274,9 @@ final class Sender {
         send.batch.move(send, SendState.ACKED);
         acks++;
         channel.confirmed(send.event.id());
+        if (send.claimed.isRetry()) {
+            relay.listeners().recovered(send.event);
+        }
         if (send.claimed.isReplay()) {
             relay.listeners().replayed(send.event, send.nanosToAnswer());
         } else {

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.health;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
@@ -13,13 +14,15 @@ final class Pulse implements RelayListener {
     private static final Duration LONGEST_BEAT = Duration.ofMinutes(5);
 
     private final LongSupplier clock;
+    private final BooleanSupplier suspended;
     private final long limitNanos;
     private volatile long beganAt;
     private volatile boolean beating;
     private volatile boolean looked;
     private volatile boolean storeFails;
 
-    Pulse(Duration heartbeat, LongSupplier nanoClock) {
+    Pulse(Duration heartbeat, LongSupplier nanoClock, BooleanSupplier suspended) {
+        this.suspended = suspended;
         this.clock = nanoClock;
         Duration limit = heartbeat.multipliedBy(10);
         this.limitNanos = Math.max(Duration.ofSeconds(30).toNanos(), limit.toNanos());
@@ -37,6 +40,11 @@ final class Pulse implements RelayListener {
     }
 
     Verdict live() {
+        if (!beating && suspended.getAsBoolean()) {
+            // After the resume, the timer gets the usual time for its next heartbeat.
+            beganAt = clock.getAsLong();
+            return Verdict.of(true, "heartbeat", "paused while the server is suspended");
+        }
         long silence = clock.getAsLong() - beganAt;
         boolean up = silence < (beating ? LONGEST_BEAT.toNanos() : limitNanos);
         return Verdict.of(

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -42,9 +43,14 @@ public final class Vitals {
      * @param threads makes a thread for each round of probes
      * @param probe whether a channel's broker may be reachable; may block
      * @param heartbeat how often {@link #beat} will be called
+     * @param suspended whether the server has stopped those calls on purpose
      */
     public record Surroundings(
-            LongSupplier nanoClock, ThreadFactory threads, Predicate<String> probe, Duration heartbeat) {}
+            LongSupplier nanoClock,
+            ThreadFactory threads,
+            Predicate<String> probe,
+            Duration heartbeat,
+            BooleanSupplier suspended) {}
 
     /**
      * The health of a relay that starts now.
@@ -61,7 +67,7 @@ public final class Vitals {
             Surroundings surroundings) {
         this.fresh = surroundings.heartbeat().multipliedBy(2);
         this.settings = settings;
-        this.pulse = new Pulse(surroundings.heartbeat(), surroundings.nanoClock());
+        this.pulse = new Pulse(surroundings.heartbeat(), surroundings.nanoClock(), surroundings.suspended());
         this.states = states;
         this.backlog = backlog;
         this.surroundings = surroundings;

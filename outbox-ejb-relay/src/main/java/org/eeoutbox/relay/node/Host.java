@@ -20,6 +20,11 @@ public interface Host extends WorkerThreads {
         return System.nanoTime();
     }
 
+    /** Whether the server has stopped its timers on purpose, so that the node gets no ticks. */
+    default boolean isSuspended() {
+        return false;
+    }
+
     /** The default store, given the application's bean. */
     default OutboxStore store(Supplier<OutboxStore> bean) {
         return bean.get();

@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.node;
 
+import static org.eeoutbox.relay.EventNames.channel;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
@@ -9,14 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.relay.EventNames;
+import org.eeoutbox.relay.Recoveries;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -36,35 +41,49 @@ final class LoggingListener implements RelayListener {
     /** An outage that lasts longer is logged even if the limiter suppresses it. */
     private static final long LASTING_NANOS = Duration.ofSeconds(5).toNanos();
 
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
     /** The start of an outage, and the kinds of causes that have been logged for it. */
     private record Outage(long since, Set<String> logged) {}
 
     private final LongSupplier clock;
     private final LogLimiter limiter;
-    private final Function<RelayLog, LogMessage> named;
+    private final UnaryOperator<LogMessage> named;
+    private final EventNames names;
+    private final Recoveries recoveries;
     private final Map<String, Outage> outages = new ConcurrentHashMap<>();
 
-    LoggingListener(LongSupplier nanoClock) {
-        this(nanoClock, message -> message);
+    LoggingListener(LongSupplier nanoClock, EventNames names) {
+        this(nanoClock, names, message -> message);
     }
 
     /** For a listed store, which each message names. */
-    LoggingListener(LongSupplier nanoClock, String store) {
-        this(nanoClock, message -> message.inStore(store));
+    LoggingListener(LongSupplier nanoClock, EventNames names, String store) {
+        this(nanoClock, names, message -> RelayLog.inStore(message, store));
     }
 
-    private LoggingListener(LongSupplier nanoClock, Function<RelayLog, LogMessage> named) {
+    private LoggingListener(LongSupplier nanoClock, EventNames names, UnaryOperator<LogMessage> named) {
         this.named = named;
+        this.names = names;
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
+        this.recoveries = new Recoveries(named.apply(Recoveries.RECOVERED), limiter);
     }
 
-    private void limited(RelayLog message, String kind, Object... parts) {
+    /** Returns whether the message was logged. */
+    private boolean limited(RelayLog message, String kind, Object... parts) {
         String more = limiter.admit(message.name() + ' ' + kind);
         if (more != null) {
             Object[] all = Arrays.copyOf(parts, parts.length + 1);
             all[parts.length] = more;
             named.apply(message).log(all);
+        }
+        return more != null;
+    }
+
+    private void logFailure(OutboxEvent row, RelayLog message, String kind, Object... parts) {
+        if (limited(message, kind, parts)) {
+            recoveries.named(row.id());
         }
     }
 
@@ -94,7 +113,13 @@ final class LoggingListener implements RelayListener {
     @Override
     public void failed(OutboxEvent event, Throwable cause) {
         String kind = event.channel() + ' ' + cause.getClass().getName();
-        limited(RelayLog.SEND_FAILED, kind, event.channel(), event.id(), FailureText.withRootCause(cause));
+        logFailure(
+                event,
+                RelayLog.SEND_FAILED,
+                kind,
+                channel(event.channel()),
+                names.of(event),
+                FailureText.withRootCause(cause));
     }
 
     /** Nothing was sent. The failure is logged when it is known what follows from it. */
@@ -113,23 +138,54 @@ final class LoggingListener implements RelayListener {
         String what = whatFailed(row, consumer);
         Optional<Duration> delay = failure.delay();
         if (delay.isPresent()) {
-            limited(RelayLog.POSTPONED, kind, what, failure.attempts(), delay.get(), cause(failure));
+            logFailure(row, RelayLog.POSTPONED, kind, what, failure.attempts(), delay.get(), cause(failure));
         } else {
             String attempts = LogText.count(failure.attempts(), "attempt");
-            limited(RelayLog.QUARANTINED, kind, what, attempts, cause(failure), row.id());
+            logFailure(row, RelayLog.QUARANTINED, kind, what, attempts, cause(failure), idForCommand(row));
         }
     }
 
-    /** A parked copy is named by the id and the channel that its consumer has seen. */
-    private static String whatFailed(OutboxEvent row, Optional<String> consumer) {
-        Optional<ParkingChannel> parking = ParkingChannel.parse(row.channel());
-        String id = parking.map(any -> row.message().headers().get(ParkingChannel.ORIGINAL_ID))
-                .orElse(row.id().toString());
-        String channel = parking.map(ParkingChannel::channel).orElse(row.channel());
-        String where = consumer.or(() -> parking.map(ParkingChannel::consumer))
+    private String whatFailed(OutboxEvent row, Optional<String> consumer) {
+        String where = consumer.or(() -> parkedFor(row))
                 .map(name -> " in the consumer '" + name + "'")
                 .orElse("");
-        return "Event " + id + " of channel '" + channel + "' failed" + where;
+        return "Event " + names.of(row) + " of channel '" + EventNames.origin(row.channel()) + "' failed" + where;
+    }
+
+    private static Optional<String> parkedFor(OutboxEvent row) {
+        return ParkingChannel.parse(row.channel()).map(ParkingChannel::consumer);
+    }
+
+    /** Operators paste the command into a shell, so another producer's id stands there only if it is a UUID. */
+    private static String idForCommand(OutboxEvent row) {
+        String own = EventNames.idOf(row);
+        return UUID_TEXT.matcher(own).matches() ? own : row.id().toString();
+    }
+
+    @Override
+    public void recovered(OutboxEvent row) {
+        logRecovery(row, recoveries.forget(row.id()));
+    }
+
+    /** A send that fails during an outage leaves no mark in its row. */
+    @Override
+    public void acked(OutboxEvent row, long nanos) {
+        if (recoveries.forget(row.id())) {
+            logRecovery(row, /* wasNamed= */ true);
+        }
+    }
+
+    @Override
+    public void replayed(OutboxEvent row, long nanos) {
+        acked(row, nanos);
+    }
+
+    private void logRecovery(OutboxEvent row, boolean wasNamed) {
+        recoveries.log(
+                wasNamed,
+                names.of(row),
+                EventNames.origin(row.channel()),
+                parkedFor(row).orElse(null));
     }
 
     /**
@@ -147,37 +203,37 @@ final class LoggingListener implements RelayListener {
     public void paused(String channel, Duration delay, Throwable cause) {
         String more = begun(RelayLog.PAUSED.name() + ' ' + channel, FailureText.classes(cause));
         if (more != null) {
-            named.apply(RelayLog.PAUSED).log(channel, FailureText.withRootCause(cause), more);
+            named.apply(RelayLog.PAUSED).log(channel(channel), FailureText.withRootCause(cause), more);
         }
     }
 
     @Override
     public void resumed(String channel) {
         if (ended(RelayLog.PAUSED.name() + ' ' + channel)) {
-            named.apply(RelayLog.RESUMED).log(channel);
+            named.apply(RelayLog.RESUMED).log(channel(channel));
         }
     }
 
     @Override
     public void holdEnded(ShardId shard, int unanswered) {
-        limited(RelayLog.HOLD_ENDED, shard.channel(), shard.channel(), unanswered, shard.shard());
+        limited(RelayLog.HOLD_ENDED, shard.channel(), channel(shard.channel()), unanswered, shard.shard());
     }
 
     @Override
     public void ackedTooLate(OutboxEvent event) {
-        limited(RelayLog.ACKED_TOO_LATE, event.channel(), event.channel(), event.id());
+        limited(RelayLog.ACKED_TOO_LATE, event.channel(), channel(event.channel()), names.of(event));
     }
 
     @Override
     public void settledElsewhere(ShardId shard, int events) {
-        limited(RelayLog.SETTLED_ELSEWHERE, shard.channel(), shard.channel(), events);
+        limited(RelayLog.SETTLED_ELSEWHERE, shard.channel(), channel(shard.channel()), events);
     }
 
     @Override
     public void storeFailed(Throwable cause) {
         String more = begun(RelayLog.STORE_FAILED.name(), FailureText.classes(cause) + sqlState(cause));
         if (more != null) {
-            named.apply(RelayLog.STORE_FAILED).log(cause, reason(cause), more);
+            named.apply(RelayLog.STORE_FAILED).log(cause, FailureText.withRootCause(reason(cause)), more);
         }
     }
 
@@ -210,12 +266,12 @@ final class LoggingListener implements RelayListener {
     public void workerFailed(String channel, Throwable cause) {
         String more = limiter.admit(RelayLog.WORKER_FAILED.name() + ' ' + channel);
         if (more != null) {
-            named.apply(RelayLog.WORKER_FAILED).log(cause, channel, more);
+            named.apply(RelayLog.WORKER_FAILED).log(cause, channel(channel), more);
         }
     }
 
     @Override
     public void stoppedUnanswered(String channel, int events) {
-        named.apply(RelayLog.STOPPED_UNANSWERED).log(channel, events);
+        named.apply(RelayLog.STOPPED_UNANSWERED).log(channel(channel), events);
     }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.RelayLog;
@@ -47,11 +46,13 @@ public final class Node {
     /** Empty on a node that only stores events. */
     private final Optional<Publishing> publishing;
 
+    /** That of the relay, or else that of following an external reader. */
+    private final Pace pace;
+
     private final Optional<NodeMetrics> metrics;
-    private final ReentrantLock cleaning = new ReentrantLock();
-    private final ReentrantLock reading = new ReentrantLock();
+    private final Cleanup cleaning = new Cleanup();
+    private final Cleanup reading = new Cleanup();
     private final ReentrantLock readingPauses = new ReentrantLock();
-    private final LogLimiter failures = new LogLimiter(System::nanoTime);
     private volatile Optional<String> walState = Optional.empty();
 
     private Node(ChannelExtension plan, Instance<Object> beans, Host host) {
@@ -77,6 +78,7 @@ public final class Node {
                 relaying.map(RelaySettings::stopGrace).orElse(DEFAULT_GRACE));
         stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::clean, runtime);
         publishing = relaying.map(any -> new Publishing(plan, beans, host, stores, delivery));
+        pace = publishing.map(Publishing::pace).orElseGet(() -> new Pace(host::nanoTime));
         metrics = NodeMetrics.export(beans, stores, publishing, delivery, receivers);
     }
 
@@ -127,19 +129,34 @@ public final class Node {
             return;
         }
         followPauses();
-        if (hasExternalReader()) {
-            unlessRunning(reading, () -> defaultBeans(ExternalReader.class).forEach(ExternalReader::follow));
+        if (hasExternalReader() && pace.isDue()) {
+            reading.unlessRunning(this::followReader);
         }
+    }
+
+    private void followReader() {
+        try {
+            defaultBeans(ExternalReader.class).forEach(ExternalReader::follow);
+        } catch (OutboxException e) {
+            pace.storeFailed(e);
+            throw e;
+        }
+        pace.storeRecovered();
     }
 
     /** After a change every store is polled, since an idle one would not notice that its events can go on. */
     private void followPauses() {
-        unlessRunning(readingPauses, () -> {
+        if (!readingPauses.tryLock()) {
+            return;
+        }
+        try {
             if (refreshPauses()) {
                 publishing.ifPresent(each -> each.pace().committed());
                 stores.statuses().forEach(store -> stores.poll(store.name()));
             }
-        });
+        } finally {
+            readingPauses.unlock();
+        }
     }
 
     private boolean refreshPauses() {
@@ -155,7 +172,10 @@ public final class Node {
     /** Runs the default store's retention. To be called about once a minute. */
     public void runRetention() {
         metrics.ifPresent(NodeMetrics::exportInboxes);
-        unlessRunning(cleaning, () -> defaultBeans(Housekeeping.class).forEach(this::clean));
+        // The relay has reported the outage. An external reader can also fail for reasons of its own.
+        if (publishing.isEmpty() || !pace.isUnreachable()) {
+            cleaning.unlessRunning(() -> defaultBeans(Housekeeping.class).forEach(this::clean));
+        }
     }
 
     /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
@@ -180,31 +200,18 @@ public final class Node {
         return beans.select(type, Default.Literal.INSTANCE);
     }
 
-    private void unlessRunning(ReentrantLock lock, Runnable work) {
-        if (!lock.tryLock()) {
-            return;
-        }
-        try {
-            work.run();
-        } catch (OutboxException e) {
-            RelayLog.RETENTION_FAILED.limited(failures, e.getClass().getName(), e, e.getMessage());
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Wakes the relay for a transaction of this server. Cheap enough for the thread that has committed it. */
     public void committed(CommittedEvents commit) {
         metrics.ifPresent(each -> each.captured(commit.captured()));
         if (commit.store().equals(Tenants.DEFAULT_STORE)) {
-            publishing.ifPresent(each -> each.pace().skipBackoff());
+            pace.skipBackoff();
         }
         stores.committed(commit.store(), commit.captured());
     }
 
     /** Wakes the relay for commits in the WAL. Those include this server's own; a poll in vain costs little. */
     public void committed(CommittedShards commit) {
-        publishing.ifPresent(each -> each.pace().committed());
+        pace.committed();
         stores.logged(commit.shards());
     }
 

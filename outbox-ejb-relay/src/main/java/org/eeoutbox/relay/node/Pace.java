@@ -33,6 +33,8 @@ final class Pace implements RelayListener {
     private long pollAt;
     private long pollingUntil;
     private volatile boolean failing;
+    private boolean retried;
+    private volatile boolean unreachable;
     private long failingSince;
     private long retryAt;
 
@@ -60,6 +62,7 @@ final class Pace implements RelayListener {
         }
         pollAt = now + MAX_INTERVAL_NANOS;
         if (failing) {
+            retried = true;
             retryAt = now + Math.min(now - failingSince, MAX_INTERVAL_NANOS);
         }
         return true;
@@ -67,6 +70,11 @@ final class Pace implements RelayListener {
 
     boolean isFailing() {
         return failing;
+    }
+
+    /** Whether a poll has failed since the store began to fail. One that only rejects writes, as on a full disk, is reachable. */
+    boolean isUnreachable() {
+        return unreachable;
     }
 
     /** The WAL has reported a commit. */
@@ -100,6 +108,7 @@ final class Pace implements RelayListener {
     @Override
     public synchronized void storeFailed(Throwable cause) {
         pollAt = clock.getAsLong();
+        unreachable = retried;
         if (!failing) {
             failing = true;
             failingSince = pollAt;
@@ -110,11 +119,13 @@ final class Pace implements RelayListener {
     /** A store that only rejects claims, such as a read-only one, is polled as usual. */
     @Override
     public synchronized void looked(Set<ShardId> pending) {
-        failing = false;
+        storeRecovered();
     }
 
     @Override
     public synchronized void storeRecovered() {
         failing = false;
+        retried = false;
+        unreachable = false;
     }
 }

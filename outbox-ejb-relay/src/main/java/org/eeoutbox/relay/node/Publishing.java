@@ -10,8 +10,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.RelayLog;
@@ -71,7 +73,8 @@ final class Publishing {
                 host::nanoTime,
                 host,
                 channel -> plan.bound(channel).map(BoundChannel::probe).orElse(true),
-                settings.heartbeat());
+                settings.heartbeat(),
+                host::isSuspended);
         vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, surroundings);
         vitals.include(stores::trouble);
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
@@ -124,7 +127,7 @@ final class Publishing {
                 store,
                 host.destinations(all),
                 figures,
-                List.of(new LoggingListener(host::nanoTime), vitals.listener(), pace));
+                List.of(new LoggingListener(host::nanoTime, settings.names()), vitals.listener(), pace));
     }
 
     private Endpoints listedStore(Store store, Destinations brokers) {
@@ -134,10 +137,10 @@ final class Publishing {
         own.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         return new Endpoints(
                 store.outbox(),
-                host.destinations(OwnTenants.only(all, store, beans)),
+                host.destinations(OwnTenants.only(all, store, beans, settings.names())),
                 own,
                 List.of(
-                        new LoggingListener(host::nanoTime, store.name()),
+                        new LoggingListener(host::nanoTime, settings.names(), store.name()),
                         figures.states().acksElsewhere()));
     }
 
@@ -156,10 +159,26 @@ final class Publishing {
 
     void logStart() {
         RelayLog.STARTED.log(
-                plan.channels().stream().sorted().collect(Collectors.joining("', '", "'", "'")),
+                served(plan.channels()),
                 LogText.count(settings.relay().workers(), "worker"),
                 LogText.count(settings.relay().batchSize(), "event"),
                 settings.heartbeat());
+    }
+
+    /** Such as "channels 'orders' and the parked events of 'billing', 'shipping'". */
+    private static String served(Set<String> all) {
+        Set<String> channels = new TreeSet<>();
+        Set<String> consumers = new TreeSet<>();
+        for (String name : all) {
+            ParkingChannel.parse(name)
+                    .ifPresentOrElse(parked -> consumers.add(parked.consumer()), () -> channels.add(name));
+        }
+        return Stream.concat(listed("channels", channels), listed("the parked events of", consumers))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static Stream<String> listed(String what, Set<String> names) {
+        return names.isEmpty() ? Stream.empty() : Stream.of(what + " '" + String.join("', '", names) + "'");
     }
 
     /** A heartbeat that need not poll still shows that the timer works. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,8 @@ class RelaySettingsTest {
                         Duration.ofSeconds(10),
                         "/outbox",
                         new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), true),
-                        true));
+                        true,
+                        EventNames.DEFAULT));
     }
 
     @Test
@@ -65,6 +67,7 @@ class RelaySettingsTest {
                                 "outbox.health.channels", "report",
                                 "outbox.health.max-age", "PT1H",
                                 "outbox.health.probe-interval", "PT0S",
+                                "outbox.log.aggregate-id", "true",
                                 "outbox.source", "https://shop.example/orders"),
                         CHANNELS,
                         DELIVERY))
@@ -86,7 +89,8 @@ class RelaySettingsTest {
                         Duration.ZERO,
                         "https://shop.example/orders",
                         new HealthSettings(Duration.ofHours(1), Duration.ZERO, true),
-                        false));
+                        false,
+                        new EventNames(true)));
     }
 
     @Test

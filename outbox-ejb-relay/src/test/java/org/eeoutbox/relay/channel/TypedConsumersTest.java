@@ -47,6 +47,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
+import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -464,6 +465,26 @@ class TypedConsumersTest {
                 .filteredOn(line -> line.startsWith("OUTBOX-336"))
                 .hasSize(warned ? 1 : 0)
                 .allMatch(line -> line.endsWith(IN + "group.id=" + Pojo.class.getName() + ".in"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"client.id, true", "group.id, false"})
+    void aGroupThatIsNamedAfterAConsumerIsLoggedWithTheLineThatPinsIt(String attribute, boolean logged) {
+        try (TestLog log = new TestLog()) {
+            start(
+                    List.of(Raw.class, IdempotentPojo.class, OwnTopic.class),
+                    "outbox.messaging.strict",
+                    "true",
+                    IN + "connector",
+                    "keeping-kafka",
+                    IN + attribute,
+                    "mine");
+
+            assertThat(log.lines("OUTBOX-336")).isEmpty();
+            assertThat(log.lines("OUTBOX-364 The consumer group of channel 'in'"))
+                    .hasSize(logged ? 1 : 0)
+                    .allMatch(line -> line.endsWith(" " + IN + "group.id=billing.in"));
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.eeoutbox.internal.consumer.AbortPolicy;
+import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 
@@ -29,6 +30,7 @@ public final class TestSettings {
                 "outbox.consumer.orders.timeout",
                 1,
                 new AbortPolicy("outbox.consumer.orders.aborted-transaction", false),
-                ForeignFormat.none("orders"));
+                ForeignFormat.none("orders"),
+                EventNames.DEFAULT);
     }
 }

@@ -19,6 +19,8 @@ import org.eeoutbox.spi.Backlog.Standing;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.broker.TcpProbe;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VitalsTest {
 
@@ -34,6 +36,7 @@ class VitalsTest {
     private final AtomicLong now = new AtomicLong();
     private final ChannelStates states = new ChannelStates(Set.of("orders"), now::get);
     private Thread probing;
+    private boolean suspended;
     private Standing standing = standing(Duration.ZERO, false);
 
     private static Standing standing(Duration oldest, boolean paused) {
@@ -49,7 +52,8 @@ class VitalsTest {
                 settings,
                 states,
                 channel -> Optional.of(standing),
-                new Vitals.Surroundings(now::get, work -> probing = new Thread(work), probe, Duration.ofSeconds(1)));
+                new Vitals.Surroundings(
+                        now::get, work -> probing = new Thread(work), probe, Duration.ofSeconds(1), () -> suspended));
     }
 
     private void beatAndProbe(Vitals vitals) throws InterruptedException {
@@ -105,8 +109,24 @@ class VitalsTest {
     }
 
     @Test
-    void aHeartbeatThatNeverReturnsIsDead() {
+    void aSuspendedServerLivesUnlessItsHeartbeatStaysAwayAfterTheResume() {
         Vitals vitals = vitals(false);
+        suspended = true;
+        pass(Duration.ofHours(1));
+        assertThat(vitals.live()).isEqualTo(Verdict.of(true, "heartbeat", "paused while the server is suspended"));
+
+        suspended = false;
+        pass(Duration.ofSeconds(29));
+        assertThat(vitals.live().up()).isTrue();
+        pass(Duration.ofSeconds(2));
+        assertThat(vitals.live().up()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeartbeatThatNeverReturnsIsDead(boolean whileSuspended) {
+        Vitals vitals = vitals(false);
+        suspended = whileSuspended;
         vitals.beat(() -> {
             pass(Duration.ofMinutes(4));
             assertThat(vitals.live().up()).isTrue();

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -20,6 +21,8 @@ import java.util.logging.Logger;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.eeoutbox.relay.engine.SettledFailure;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -48,7 +51,7 @@ class LoggingListenerTest {
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
-    private final LoggingListener listener = new LoggingListener(now::get);
+    private final LoggingListener listener = new LoggingListener(now::get, EventNames.DEFAULT);
     private final Handler handler = new Handler() {
         @Override
         public void publish(LogRecord logged) {
@@ -76,14 +79,14 @@ class LoggingListenerTest {
 
     @Test
     void linesAboutAListedStoreNameIt() {
-        LoggingListener named = new LoggingListener(now::get, "100%s");
+        LoggingListener named = new LoggingListener(now::get, EventNames.DEFAULT, "100%s");
 
         named.storeFailed(new IllegalStateException("refused"));
         named.storeRecovered();
         named.failureSettled(nacked(Optional.empty()));
 
         assertThat(lines).hasSize(3).allMatch(line -> line.matches("OUTBOX-2\\d\\d Store '100%s': .*"));
-        assertThat(lines.get(2)).contains("Event " + EVENT.id() + " of channel 'orders'");
+        assertThat(lines.get(2)).contains("Event " + EVENT.id() + " (order.placed, sequence 1) of channel 'orders'");
     }
 
     @Test
@@ -100,7 +103,7 @@ class LoggingListenerTest {
 
         assertThat(lines)
                 .containsExactly(
-                        "OUTBOX-210 Channel 'orders' failed to send event 01938a3e-7c00-7000-8000-000000000001:"
+                        "OUTBOX-210 Channel 'orders' failed to send event 01938a3e-7c00-7000-8000-000000000001 (order.placed, sequence 1):"
                                 + " java.util.concurrent.TimeoutException: no answer",
                         "OUTBOX-211 Channel 'orders' is unavailable; events stay in the outbox until it recovers:"
                                 + " java.util.concurrent.TimeoutException: no answer",
@@ -256,25 +259,22 @@ class LoggingListenerTest {
                 EVENT, "shop.Billing.on", new IllegalStateException("secret"), Optional.of(Duration.ofMillis(200)));
 
         assertThat(lines)
-                .containsExactly("OUTBOX-216 Event " + EVENT.id() + " of channel 'orders' failed in the consumer"
+                .containsExactly("OUTBOX-216 Event " + EVENT.id()
+                        + " (order.placed, sequence 1) of channel 'orders' failed in the consumer"
                         + " 'billing' (attempts counted: 1); retrying in 200 ms. Cause: IllegalStateException");
     }
 
     @Test
     void aParkedCopyIsNamedAsTheEventThatItsConsumerHasSeen() {
-        OutboxMessage parked = EVENT.message().toBuilder()
-                .channel("orders@billing")
-                .header("ce.id", "order-7")
-                .build();
-        OutboxEvent copy =
-                new OutboxEvent(EVENT.id(), parked, EVENT.sequence(), EVENT.previousSequence(), Instant.EPOCH, 0, 1);
+        OutboxEvent copy = copyOf("order-7");
 
         billingFails(copy, "shop.Billing.on", new IllegalStateException("secret"), Optional.empty());
 
         assertThat(lines)
-                .containsExactly("OUTBOX-217 Event order-7 of channel 'orders' failed in the consumer 'billing' and is"
-                        + " in quarantine after 1 attempt (IllegalStateException). Inspect it with 'outboxctl show "
-                        + copy.id() + "', then republish or discard it.");
+                .containsExactly(
+                        "OUTBOX-217 Event order-7 (order.placed, sequence 701) of channel 'orders' failed in the consumer 'billing' and is"
+                                + " in quarantine after 1 attempt (IllegalStateException). Inspect it with 'outboxctl show "
+                                + copy.id() + "', then republish or discard it.");
     }
 
     @Test
@@ -282,5 +282,75 @@ class LoggingListenerTest {
         billingFails(EVENT, "billing", new IllegalStateException("no id"), Optional.of(Duration.ofSeconds(1)));
 
         assertThat(lines).singleElement().asString().endsWith("Cause: java.lang.IllegalStateException: no id");
+    }
+
+    private static OutboxEvent copyOf(String id) {
+        return parked(Map.of("ce.id", id, "ce.sequence", "701", "ce.subject", "42"));
+    }
+
+    private static OutboxEvent parked(Map<String, String> headers) {
+        OutboxMessage.Builder parked = EVENT.message().toBuilder().channel("orders@billing");
+        headers.forEach(parked::header);
+        return new OutboxEvent(
+                UUID.randomUUID(), parked.build(), OptionalLong.of(5), OptionalLong.of(4), Instant.EPOCH, 0, 1);
+    }
+
+    @Test
+    void theCommandForAParkedEventHasItsOwnId() {
+        billingFails(copyOf(EVENT.id().toString()), "shop.Billing.on", new IllegalStateException(), Optional.empty());
+
+        assertThat(lines).singleElement().asString().contains("'outboxctl show " + EVENT.id() + "'");
+    }
+
+    @Test
+    void noLineHasTheChannelOrTheIdOfACopy() {
+        OutboxEvent request = parked(ReprocessRequest.ofEvent(UUID.randomUUID(), EVENT));
+        ShardId shard = new ShardId(request.channel(), 3);
+
+        listener.paused(request.channel(), Duration.ofSeconds(1), new TimeoutException());
+        listener.resumed(request.channel());
+        listener.holdEnded(shard, 1);
+        listener.settledElsewhere(shard, 1);
+        listener.workerFailed(request.channel(), new IllegalStateException());
+        listener.stoppedUnanswered(request.channel(), 1);
+        listener.ackedTooLate(request);
+
+        assertThat(lines).hasSize(7).allMatch(line -> line.contains("hannel 'orders' (parked for 'billing')"));
+        assertThat(lines.get(6)).contains("event " + EVENT.id() + " (order.placed, sequence 1) ");
+    }
+
+    @Test
+    void theAggregateIsNamedOnRequest() {
+        new LoggingListener(now::get, new EventNames(true)).failureSettled(nacked(Optional.empty()));
+
+        assertThat(lines).singleElement().asString().contains("(order.placed, sequence 1, aggregate 42)");
+    }
+
+    @Test
+    void anEventThatTheLogHasNamedRecoversOnceAmongMany() {
+        listener.failureSettled(nacked(Optional.of(Duration.ofSeconds(1))));
+        lines.clear();
+
+        for (OutboxEvent row : List.of(copyOf("a"), copyOf("b"), EVENT)) {
+            listener.recovered(row);
+            listener.acked(row, 1);
+        }
+        listener.acked(EVENT, 1);
+
+        assertThat(lines)
+                .containsExactly(
+                        "OUTBOX-362 Event a (order.placed, sequence 701) of channel 'orders' has been processed by the"
+                                + " consumer 'billing' after all.",
+                        "OUTBOX-362 Event " + EVENT.id()
+                                + " (order.placed, sequence 1) of channel 'orders' has been delivered after all.");
+    }
+
+    @Test
+    void aSendThatHasFailedWithoutAnAttemptRecoversToo() {
+        listener.acked(EVENT, 1);
+        listener.failed(EVENT, new TimeoutException());
+        listener.acked(EVENT, 1);
+
+        assertThat(lines).extracting(line -> line.substring(0, 10)).containsExactly("OUTBOX-210", "OUTBOX-362");
     }
 }

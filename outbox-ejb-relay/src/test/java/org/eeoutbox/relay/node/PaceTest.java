@@ -141,4 +141,14 @@ class PaceTest {
         }
         assertThat(looks(1)).isOne();
     }
+
+    @Test
+    void aStoreThatOnlyRejectsWritesIsReachable() {
+        for (int i = 0; i < 3; i++) {
+            assertThat(looks(1)).isOne();
+            pace.looked(Set.of());
+            pace.storeFailed(new IllegalStateException("The disk is full."));
+            assertThat(pace.isUnreachable()).isFalse();
+        }
+    }
 }

@@ -18,14 +18,17 @@ final class Deliveries implements InboxCounts {
     private final Map<String, Map<Kind, LongAdder>> counts = new ConcurrentHashMap<>();
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private final InboxLog log;
+    private final boolean withAggregate;
 
     /**
      * No deliveries yet.
      *
      * @param consumers those that are known
      * @param nanoClock a monotonic clock in nanoseconds
+     * @param withAggregate whether messages name an event's aggregate, which an erasure cannot remove from a log
      */
-    Deliveries(Collection<String> consumers, LongSupplier nanoClock) {
+    Deliveries(Collection<String> consumers, LongSupplier nanoClock, boolean withAggregate) {
+        this.withAggregate = withAggregate;
         this.log = new InboxLog(nanoClock);
         consumers.forEach(this::counters);
     }
@@ -67,7 +70,7 @@ final class Deliveries implements InboxCounts {
         return describe(event, consumer, arrival) + " It is rejected (outbox.inbox." + consumer + ".order).";
     }
 
-    private static String describe(ReceivedEvent event, String consumer, Arrival arrival) {
+    private String describe(ReceivedEvent event, String consumer, Arrival arrival) {
         String what =
                 switch (arrival) {
                     case GAP -> "arrived before its predecessor, sequence " + previous(event);
@@ -77,7 +80,7 @@ final class Deliveries implements InboxCounts {
                     case UNORDERED_DUPLICATE, IN_ORDER -> "has been processed before and is skipped";
                 };
         String number = event.position()
-                .map(position -> ", sequence " + position.sequence() + " of " + aggregate(position) + ",")
+                .map(position -> ", sequence " + position.sequence() + aggregate(position) + ",")
                 .orElse("");
         return "Event " + event.id() + number + " " + what + " (consumer '" + consumer + "').";
     }
@@ -86,8 +89,8 @@ final class Deliveries implements InboxCounts {
         return event.position().orElseThrow().previousSequence().orElse(0);
     }
 
-    private static String aggregate(Position position) {
-        return (position.aggregateType() + ' ' + position.aggregateId()).strip();
+    private String aggregate(Position position) {
+        return withAggregate ? " of " + (position.aggregateType() + ' ' + position.aggregateId()).strip() : "";
     }
 
     @Override

@@ -7,6 +7,8 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.capture.OutboxExtension;
 
@@ -25,7 +27,10 @@ public class InboxBeans {
     @Produces
     @Singleton
     static Deliveries deliveries(InboxExtension extension) {
-        return new Deliveries(extension.consumers(), System::nanoTime);
+        boolean withAggregate = new ConfigReader(extension.config())
+                .get(Setting.LOG_AGGREGATE_ID)
+                .flag();
+        return new Deliveries(extension.consumers(), System::nanoTime, withAggregate);
     }
 
     /**

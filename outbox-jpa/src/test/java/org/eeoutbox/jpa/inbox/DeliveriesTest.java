@@ -15,7 +15,7 @@ class DeliveriesTest {
     private static final ReceivedEvent EVENT =
             new ReceivedEvent("e1", Optional.of(new Position("/shop", "order", "7", 3, OptionalLong.of(2))));
 
-    private final Deliveries deliveries = new Deliveries(List.of("billing"), () -> 0);
+    private final Deliveries deliveries = new Deliveries(List.of("billing"), () -> 0, /* withAggregate= */ true);
 
     @Test
     void aConsumerIsFailingUntilAnEventIsProcessedOrSkipped() {
@@ -51,5 +51,12 @@ class DeliveriesTest {
                         "Event e1, sequence 3 of order 7,",
                         "before its predecessor, sequence 2",
                         "outbox.inbox.billing.order");
+    }
+
+    @Test
+    void byDefaultNoMessageNamesTheAggregate() {
+        Deliveries discreet = new Deliveries(List.of("billing"), () -> 0, /* withAggregate= */ false);
+
+        assertThat(discreet.rejection(EVENT, "billing", Arrival.GAP)).startsWith("Event e1, sequence 3, arrived");
     }
 }

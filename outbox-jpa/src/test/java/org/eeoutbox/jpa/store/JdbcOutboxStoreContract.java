@@ -462,7 +462,10 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
             assertThat(log.lines("OUTBOX-354"))
                     .singleElement()
                     .asString()
-                    .contains("'orders@billing'", "quarantined", "outbox.consumer.orders.on-failure=park");
+                    .contains(
+                            "'orders' has parked events of 'billing'",
+                            "quarantined",
+                            "outbox.consumer.orders.on-failure=park");
 
             execute("UPDATE outbox_quarantine SET format = " + ReprocessRequest.FORMAT);
             withoutParking.open(Set.of("orders"));

@@ -121,7 +121,8 @@ final class Follower {
             if (LogSource.isInUse(e)) {
                 standBy();
             } else {
-                broken("Database error: " + e.getMessage() + " (SQLState " + e.getSQLState() + "), with " + settings);
+                String state = e.getSQLState() == null ? "" : " (SQLState " + e.getSQLState() + ")";
+                broken("Database error: " + e.getMessage() + state + ", with " + settings);
             }
         } catch (ResourceException e) {
             trouble("The message-driven bean cannot be reached: " + e);
@@ -155,6 +156,9 @@ final class Follower {
                 return;
             }
             gap = false;
+            if (!lastTrouble.isEmpty()) {
+                LOGGER.log(Level.INFO, "OUTBOX-366 This node is following logical replication again.");
+            }
             lastTrouble = "";
             log.follow(this::deliver);
         } catch (LogTroubleException | MalformedMessageException e) {

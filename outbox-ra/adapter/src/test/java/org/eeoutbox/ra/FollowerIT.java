@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -308,9 +309,19 @@ class FollowerIT extends FollowedServer {
                 throw new OutOfMemoryError("a test's");
             }
         });
-        write(1);
-        awaitAll();
+        List<String> log = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.ra");
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        try {
+            write(1);
+            awaitAll();
+        } finally {
+            logger.setFilter(null);
+        }
         assertThat(beans.states()).anyMatch(state -> state.phase() == LogState.Phase.BROKEN);
+        assertThat(log)
+                .extracting(line -> line.substring(0, "OUTBOX-nnn".length()))
+                .containsSubsequence("OUTBOX-401", "OUTBOX-366");
     }
 
     /** As when the memory does not even suffice to tell of it. */

@@ -70,8 +70,8 @@ class FailuresGuideTest {
             shop.fire(shop.create("ItemOrdered", 42, "tea"), shop.create("ItemOrdered", 42, "cups"));
             shop.startNode();
 
-            shop.assertPrinted("INFO OUTBOX-200 Relay started for channels 'orders', 'orders@billing',"
-                    + " 'orders@shipping': 2 workers per channel, batches of up to 1000 events, a heartbeat every ….");
+            shop.assertPrinted("INFO OUTBOX-200 Relay started for channels 'orders' and the parked events of 'billing',"
+                    + " 'shipping': 2 workers per channel, batches of up to 1000 events, a heartbeat every ….");
             shop.assertPrinted(PAGE.block("text", "OUTBOX-334"));
             shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
             assertThat(shop.printed()).noneMatch(line -> line.contains("OUTBOX-210"));
@@ -87,6 +87,10 @@ class FailuresGuideTest {
             shop.assertRows(itemsOf("billing"), "tea", "cups");
             shop.assertRows(itemsOf("shipping"), "tea", "cups");
             shop.assertSession(PAGE.block("console", "orders@billing   ok"));
+            shop.assertPrinted(PAGE.block("text", "OUTBOX-362"));
+            assertThat(shop.printed())
+                    .filteredOn(line -> line.contains("OUTBOX-362"))
+                    .hasSize(1);
         }
     }
 

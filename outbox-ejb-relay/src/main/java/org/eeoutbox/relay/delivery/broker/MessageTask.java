@@ -32,12 +32,14 @@ final class MessageTask implements Joinable, StoreGate.Task {
     private static final Job.Next STAY =
             Job.Next.retryAfter(Duration.ofSeconds(30).toNanos());
 
+    private static final String NO_ID = "without id";
+
     private final ChannelSubscriber subscriber;
     private final AckWindow window;
     private final Message<?> message;
     private final Assignment assignment;
     private final Delivery delivery;
-    private final String id;
+    private final @Nullable Envelope event;
     private final Object lane;
     private final AckWindow.Slot slot;
 
@@ -53,7 +55,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
         this.message = message;
         this.assignment = assignment;
         this.delivery = delivery;
-        this.id = event == null ? "without id" : Call.idOf(event);
+        this.event = event;
         this.lane = subscriber.laneOf(event, delivery);
         this.slot = window.add(
                 assignment, lane, event != null && event.payload() instanceof byte[] bytes ? bytes.length : 0);
@@ -131,17 +133,23 @@ final class MessageTask implements Joinable, StoreGate.Task {
             }
             if (action.givesUp()) {
                 Job.Next next = action.is(Action.Type.SKIP) ? skip() : nack(failure.cause());
-                subscriber.log().givenUp(id, action, failure);
+                subscriber.log().givenUp(name(), action, failure);
                 return next;
             }
-            delivery.all()
-                    .filter(Entry::isOfLatestRun)
-                    .flatMap(each -> each.action().stream())
-                    .filter(each -> !each.givesUp())
-                    .forEach(each ->
-                            each.failure().ifPresent(own -> subscriber.log().retrying(id, each, own)));
+            delivery.all().filter(Entry::isOfLatestRun).forEach(this::logRetry);
         }
         return Job.Next.retryAfter(action.delay().toNanos());
+    }
+
+    private void logRetry(Entry entry) {
+        entry.action()
+                .filter(action -> !action.givesUp())
+                .ifPresent(action -> action.failure()
+                        .ifPresent(failure -> subscriber.log().retrying(name(), entry.consumer(), action, failure)));
+    }
+
+    private String name() {
+        return event == null ? NO_ID : subscriber.log().settings().nameOf(event);
     }
 
     /** Reports the first failure of the latest run, or else a wait that still lasts. */
@@ -153,7 +161,9 @@ final class MessageTask implements Joinable, StoreGate.Task {
                 .toList()) {
             Optional<Failure> failure = entry.action().flatMap(Action::failure);
             if (failure.isPresent()) {
-                subscriber.stalls().retrying(this, id, entry.consumer(), failure.get());
+                subscriber
+                        .stalls()
+                        .retrying(this, event == null ? NO_ID : Call.idOf(event), entry.consumer(), failure.get());
                 return;
             }
         }

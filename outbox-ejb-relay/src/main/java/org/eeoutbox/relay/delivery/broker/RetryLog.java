@@ -11,30 +11,51 @@ import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 /** Logs what becomes of a broker's message that has failed. Thread-safe. */
 record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
 
-    void retrying(String id, Action action, Failure failure) {
+    /** The consumer is empty if the message has failed as a whole. */
+    void retrying(String event, String consumer, Action action, Failure failure) {
         String channel = settings.channel();
         if (action.is(Action.Type.RETRY_FOR_EVER)) {
             String consequence = settings.parks()
                     ? "cannot be parked, so it blocks later ones while it is retried. See the cause"
                     : "blocks later ones while it is retried. Fix the cause, or set '" + settings.key("on-failure")
                             + "'";
-            ConsumerLog.EXHAUSTED.limited(limiter, channel, failure.cause(), id, channel, times(action), consequence);
+            ConsumerLog.EXHAUSTED.limited(
+                    limiter,
+                    channel,
+                    failure.cause(),
+                    event,
+                    channel,
+                    times(action),
+                    named(" in", consumer),
+                    consequence);
         } else if (action.is(Action.Type.WAIT)) {
             String advice = "it stays unacked for " + LogText.of(action.delay())
                     + ", which holds back other aggregates too. With '" + settings.key("on-failure")
                     + "=park' an event waits in the database, if it can be parked.";
-            ConsumerLog.RETRYING.limited(limiter, channel + " waits", null, id, channel, advice);
+            ConsumerLog.RETRYING.limited(
+                    limiter, channel + " waits", null, event, channel, named(" for", consumer), advice);
         } else {
             // A consumer's own failure has been logged with its stack trace, but not the store's.
             boolean outage = failure.kind() == Verdict.Kind.OUTAGE;
             ConsumerLog.RETRYING.limited(
-                    limiter, channel, outage ? failure.cause() : null, id, channel, failure.cause());
+                    limiter,
+                    channel,
+                    outage ? failure.cause() : null,
+                    event,
+                    channel,
+                    named(" for", consumer),
+                    failure.cause());
         }
     }
 
-    void givenUp(String id, Action action, Failure failure) {
+    void givenUp(String event, Action action, Failure failure) {
         String consequence = action.is(Action.Type.SKIP) ? "is skipped" : "is nacked";
-        ConsumerLog.EXHAUSTED.log(failure.cause(), id, settings.channel(), times(action), consequence);
+        String where = named(" in", action.consumer().orElse(""));
+        ConsumerLog.EXHAUSTED.log(failure.cause(), event, settings.channel(), times(action), where, consequence);
+    }
+
+    private static String named(String preposition, String consumer) {
+        return consumer.isEmpty() ? "" : preposition + " the consumer '" + consumer + "'";
     }
 
     private static String times(Action action) {

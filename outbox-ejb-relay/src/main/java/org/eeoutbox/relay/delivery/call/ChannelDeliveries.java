@@ -12,7 +12,6 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.internal.log.LogLimiter;
-import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -159,7 +158,8 @@ public final class ChannelDeliveries {
     /** Logs and counts an event of a retired tenant, which gets no call. */
     void drop(Route route) {
         String tenant = String.valueOf(route.owned().tenant());
-        ConsumerLog.RETIRED.limited(limiter, tenant, null, Call.idOf(route.event()), channel.name(), tenant);
+        ConsumerLog.RETIRED.limited(
+                limiter, tenant, null, channel.settings().nameOf(route.event()), channel.name(), tenant);
         observers.forEach(observer -> Recipient.quietly(() -> observer.dropped(channel.name())));
     }
 }

@@ -156,6 +156,7 @@ public final class CopyDelivery extends Delivery {
             return entry.after(new Failure(Verdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
         }
         Action action = consumer.call(entry, route, request ? Optional.of(row.id()) : Optional.empty(), watch);
+        consumer.logRecovery(entry, event, copy);
         return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
     }
 

@@ -103,6 +103,7 @@ final class EventDelivery extends Delivery {
                 return held;
             }
             Action action = consumer.call(entry, route, Optional.empty(), watch);
+            consumer.logRecovery(entry, route.event(), row);
             return hold != null && action.is(Action.Type.PARK)
                     ? park(consumer, hold, entry, route, action.failure().orElse(null))
                     : action;

@@ -41,6 +41,11 @@ public final class LocalRow {
         return !row.isRetry() && !row.isReplay();
     }
 
+    /** Whether an earlier claim has tried it in vain. */
+    boolean isRetry() {
+        return row.isRetry();
+    }
+
     public boolean isClaimed() {
         return claimed;
     }

@@ -9,6 +9,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.Recoveries;
 import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
@@ -35,6 +36,7 @@ public final class Recipient {
     private final Judge judge;
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
+    private final Recoveries recoveries;
     private volatile boolean paused;
 
     /** The observers are a live list, and what they throw is dropped. */
@@ -49,6 +51,7 @@ public final class Recipient {
         this.judge = judge;
         this.observers = observers;
         this.limiter = limiter;
+        this.recoveries = new Recoveries(Recoveries.RECOVERED, limiter);
     }
 
     public TypedConsumer consumer() {
@@ -172,16 +175,24 @@ public final class Recipient {
     private Failure failed(Call call, Throwable cause) {
         String method = call.method();
         Failure failure = judge.classify(consumer.policy(), method, cause);
+        Envelope event = call.event();
         if (cause instanceof TenantException) {
-            logNoTenant(call.event(), cause);
+            logNoTenant(event, cause);
         } else if (failure.kind() == Verdict.Kind.WAIT) {
-            ConsumerLog.WAITS.limited(
-                    limiter,
+            String reason = FailureText.withRootCause(cause);
+            log(
+                    ConsumerLog.WAITS,
                     method,
-                    () -> List.of(
-                            method, call.eventId(), call.channel(), failure.delay(), FailureText.withRootCause(cause)));
+                    event,
+                    null,
+                    name(),
+                    method,
+                    nameOf(event),
+                    call.channel(),
+                    failure.delay(),
+                    reason);
         } else {
-            ConsumerLog.FAILED.limited(limiter, method, cause, method, call.eventId(), call.channel());
+            log(ConsumerLog.FAILED, method, event, cause, name(), method, nameOf(event), call.channel());
         }
         return failure;
     }
@@ -191,19 +202,43 @@ public final class Recipient {
         String channel = consumer.channel().name();
         boolean unavailable =
                 problem instanceof TenantException known && known.retryAfter().isPresent();
-        ConsumerLog.NO_TENANT.limited(
-                limiter,
+        log(
+                ConsumerLog.NO_TENANT,
                 channel + unavailable,
+                event,
                 problem.getCause(),
                 name(),
-                Call.idOf(event),
+                nameOf(event),
                 channel,
                 problem.getMessage());
     }
 
     void logParked(Envelope event) {
         String channel = consumer.channel().name();
-        ConsumerLog.PARKED.limited(limiter, name(), null, Call.idOf(event), channel, name());
+        log(ConsumerLog.PARKED, name(), event, null, nameOf(event), channel, name());
+    }
+
+    private void log(
+            ConsumerLog message, String kind, Envelope event, @Nullable Throwable cause, @Nullable Object... parts) {
+        if (message.limited(limiter, kind, cause, parts)) {
+            event.metadata().attribute("id").ifPresent(recoveries::named);
+        }
+    }
+
+    /** Logs a call's success if the consumer had failed on the event. The relay does that for a row that has stored its failure. */
+    void logRecovery(Entry entry, Envelope event, @Nullable LocalRow row) {
+        if (!entry.isDone()) {
+            return;
+        }
+        boolean named =
+                event.metadata().attribute("id").filter(recoveries::forget).isPresent();
+        if ((named || entry.hasFailed()) && (row == null || !row.isRetry())) {
+            recoveries.log(named, nameOf(event), consumer.channel().name(), name());
+        }
+    }
+
+    private String nameOf(Envelope event) {
+        return consumer.channel().settings().nameOf(event);
     }
 
     /** The method that takes an event; empty also if the event has no type. */

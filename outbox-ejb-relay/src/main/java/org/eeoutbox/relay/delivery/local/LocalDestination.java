@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
@@ -126,10 +127,14 @@ public final class LocalDestination implements Destination {
         return shared.consumers()
                 .whyUnknown()
                 .apply(event)
-                .map(reason -> new Destinations.Kept(
-                        Failed.UNKNOWN_TYPE,
-                        reason,
-                        () -> ConsumerLog.UNCLAIMED.limited(limiter, "", null, event.id(), shared.channel(), reason)));
+                .map(reason -> new Destinations.Kept(Failed.UNKNOWN_TYPE, reason, () -> logUnclaimed(event, reason)));
+    }
+
+    private void logUnclaimed(OutboxEvent event, String reason) {
+        String channel = shared.channel();
+        String name = shared.scheduler().settings().names().of(event);
+        ConsumerLog.UNCLAIMED.limited(
+                limiter, "", null, name, EventNames.channel(channel), reason, EventNames.origin(channel));
     }
 
     @Override
@@ -164,7 +169,7 @@ public final class LocalDestination implements Destination {
     @Override
     public void poolExhausted() {
         if (shortage.recurs()) {
-            ConsumerLog.POOL_EXHAUSTED.limited(limiter, "", null, shared.channel());
+            ConsumerLog.POOL_EXHAUSTED.limited(limiter, "", null, EventNames.channel(shared.channel()));
         }
     }
 }

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreGate implements Gate {
 
-    private static final long PROBE_PAUSE_NANOS = 250_000_000;
+    // The pause between probes grows, because a server's pool logs a stack trace for every connection that it cannot
+    // open.
+    private static final long MIN_PAUSE_NANOS = 250_000_000;
+    private static final long MAX_PAUSE_NANOS = 5_000_000_000L;
 
     /** The task of a job whose calls depend on a store. */
     public interface Task extends Job.Task {
@@ -113,6 +116,8 @@ public final class StoreGate implements Gate {
         private final Tables store;
         private final Set<String> tenants;
         private final Scheduler.Source source;
+        private long pause = MIN_PAUSE_NANOS;
+        private boolean logged;
 
         Probe(Tables store, Set<String> tenants, Scheduler.Source source) {
             this.store = store;
@@ -129,13 +134,18 @@ public final class StoreGate implements Gate {
         public Job.Next run(Watch watch) {
             if (isBackOrGone()) {
                 trust(store);
+                if (logged) {
+                    ConsumerLog.STORE_RELEASED.log(settings.channel(), store.name());
+                }
                 return Job.Next.finish(() -> source.askGateAgain(task -> true));
             }
-            ConsumerLog.STORE_HELD.limited(limiter, store.name(), null, settings.channel(), store.name());
+            logged |= ConsumerLog.STORE_HELD.limited(limiter, store.name(), null, settings.channel(), store.name());
             if (tenants.removeIf(forgetIfRetired)) {
                 source.askGateAgain(task -> true);
             }
-            return Job.Next.retryAfter(PROBE_PAUSE_NANOS);
+            Job.Next next = Job.Next.retryAfter(pause);
+            pause = Math.min(pause * 3 / 2, MAX_PAUSE_NANOS);
+            return next;
         }
 
         /** The events of a store that was removed go on too, and then fail for that reason. */

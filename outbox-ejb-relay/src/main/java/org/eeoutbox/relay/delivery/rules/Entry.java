@@ -90,6 +90,11 @@ public final class Entry {
         dueAt = System.nanoTime();
     }
 
+    /** Whether the consumer has failed on the event since this entry was created. */
+    public boolean hasFailed() {
+        return tally.failures() > 0;
+    }
+
     public boolean awaitsTurn() {
         return action == null;
     }

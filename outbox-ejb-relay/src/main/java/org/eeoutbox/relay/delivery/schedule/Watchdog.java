@@ -89,9 +89,10 @@ final class Watchdog {
                 limiter,
                 call.method(),
                 () -> List.of(
+                        call.consumer(),
                         call.method(),
                         call.elapsed(),
-                        call.eventId(),
+                        settings.nameOf(run.call().orElseThrow().event()),
                         call.channel(),
                         run.location(),
                         settings.key("timeout")));

@@ -183,7 +183,7 @@ class SubscriberFailuresTest {
 
         until(() -> !steps.isEmpty());
         assertThat(steps).containsExactly("ack");
-        assertThat(awaitLog("OUTBOX-328")).contains("Retrying event 7 on channel 'orders'");
+        assertThat(awaitLog("OUTBOX-328")).contains("Retrying event 7 on channel 'orders' for the consumer 'billing'");
         assertThat(subscriber.stalls().find(List.of())).isEmpty();
     }
 
@@ -194,7 +194,8 @@ class SubscriberFailuresTest {
 
         until(() -> steps.contains("ack") || steps.contains("nack"));
         assertThat(String.join(";", steps)).isEqualTo(expected);
-        assertThat(awaitLog("OUTBOX-324")).contains("Event 7 on channel 'orders' has failed 2 times and " + text);
+        assertThat(awaitLog("OUTBOX-324"))
+                .contains("Event 7 on channel 'orders' has failed 2 times in the consumer 'billing' and " + text);
         assertThat(subscriber.stalls().find(List.of())).isEmpty();
     }
 

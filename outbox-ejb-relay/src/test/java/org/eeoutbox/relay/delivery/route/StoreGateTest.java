@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
+import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Job;
@@ -186,5 +187,30 @@ class StoreGateTest {
         listed = false;
 
         awaitWhileTimePasses("a4");
+    }
+
+    @Test
+    void aMinutesOutageIsFewProbesAndTwoLines() {
+        available = false;
+        try (TestLog log = new TestLog()) {
+            submit("a1", acme, () -> {}, true);
+            submit("a2", acme, () -> {}, false);
+            until(() -> probes.get() == 1);
+            for (int quarter = 1; quarter < 4 * 59; quarter++) {
+                clock.addAndGet(Duration.ofMillis(250).toNanos());
+                // Wakes the scheduler, which sleeps by the real clock.
+                source.retryNow(task -> false);
+                serve("g" + quarter);
+            }
+            assertThat(probes).hasValueLessThan(20);
+
+            available = true;
+            awaitWhileTimePasses("a2");
+
+            assertThat(log.lines("OUTBOX-351")).hasSize(1);
+            assertThat(log.lines("OUTBOX-363"))
+                    .containsExactly(
+                            "OUTBOX-363 Channel 'orders' no longer holds back the events of the store 'acme'.");
+        }
     }
 }

@@ -190,7 +190,7 @@ class SchedulerThreadsTest {
             assertThat(log.lines("OUTBOX-332"))
                     .singleElement()
                     .asString()
-                    .contains("shop.Billing.on has been running for 5 s with event 1 of channel 'orders'");
+                    .contains("'billing' (shop.Billing.on) has been running for 5 s with event 1 of channel 'orders'");
             assertThat(log.lines("OUTBOX-335")).isEmpty();
 
             advance(SLOW);
@@ -329,6 +329,40 @@ class SchedulerThreadsTest {
 
         awaitStep("interrupted 1");
         assertThat(task.call.outcome().failure().orElseThrow()).hasMessageContaining("the application is stopping");
+    }
+
+    @Test
+    void aStopWaitsUntilAnInterruptedCallHasReturned() {
+        start(1, 0);
+        running("1");
+        scheduler.stop();
+
+        scheduler.join(System.nanoTime());
+        scheduler.close(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+
+        assertThat(steps).containsExactly("begin 1", "interrupted 1", "end 1");
+    }
+
+    @Test
+    void aCallThatOutlivesItsApplicationReportsNoError() {
+        start(1, 0);
+        Semaphore undeployed = new Semaphore(0);
+        source.submit("1", watch -> {
+            steps.add("begin");
+            undeployed.acquireUninterruptibly();
+            throw new NoClassDefFoundError("shop/Billing");
+        });
+        awaitStep("begin");
+        scheduler.stop();
+        scheduler.join(System.nanoTime());
+        scheduler.close(System.nanoTime());
+
+        try (TestLog log = new TestLog()) {
+            undeployed.release();
+            until(() -> liveThreads() == 0);
+
+            assertThat(log.lines("OUTBOX-337")).isEmpty();
+        }
     }
 
     @Test

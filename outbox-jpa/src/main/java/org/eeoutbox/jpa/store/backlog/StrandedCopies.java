@@ -45,11 +45,12 @@ public final class StrandedCopies {
     public void check(JdbcBacklog backlog, Set<String> served) {
         for (String name : served) {
             if (watched.contains(name) && backlog.hasQuarantinedCopies(name) && watched.remove(name)) {
+                ParkingChannel parked = ParkingChannel.parse(name).orElseThrow();
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "OUTBOX-354 The channel '" + name + "' has parked events that are quarantined, and this"
-                                + " deployment no longer has 'outbox.consumer."
-                                + ParkingChannel.parse(name).orElseThrow().channel()
+                        "OUTBOX-354 The channel '" + parked.channel() + "' has parked events of '" + parked.consumer()
+                                + "' that are quarantined, and this deployment no longer has 'outbox.consumer."
+                                + parked.channel()
                                 + ".on-failure=park'. Later events of their aggregates overtake them. Republish or"
                                 + " discard them.");
             }
@@ -67,7 +68,7 @@ public final class StrandedCopies {
                 ParkingChannel parked = ParkingChannel.parse(name).orElseThrow();
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "OUTBOX-354 The channel '" + name + "' has parked events that are "
+                        "OUTBOX-354 The channel '" + parked.channel() + "' has parked events that are "
                                 + (overdue ? "overdue" : "quarantined") + ", and this deployment has no consumer '"
                                 + parked.consumer() + "' with 'outbox.consumer." + parked.channel()
                                 + ".on-failure=park'. Unless another one has, nothing will retry them. If the"

@@ -35,7 +35,7 @@ class ParkingRemovedIT {
                         .containsPattern("outbox_quarantine[{].*\"orders\".*[}] 0")
                         .containsPattern("outbox_quarantine[{].*\"orders@billing\".*[}] 7")
                         .doesNotContain("orders@shipping");
-                assertThat(server.log()).contains("OUTBOX-354 The channel 'orders@billing'");
+                assertThat(server.log()).containsPattern("OUTBOX-354 The channel 'orders' .*'billing'");
             }
         }
     }
