@@ -346,7 +346,7 @@ class OutboxctlIT {
         assertThat(ctl("status").out)
                 .containsPattern(
                         "The consumer 'billing' of the channel 'orders' was paused at .* by bob.*: tax service");
-        assertThat(ctl("status", "--json").out)
+        assertThat(ctl("status", "--output", "json").out)
                 .contains("\"pausedConsumers\":[{\"channel\":\"orders\",\"consumer\":\"billing\"");
 
         assertThat(ctl("resume", "orders", "--consumer", "billing", "--reason", "back").exitCode)

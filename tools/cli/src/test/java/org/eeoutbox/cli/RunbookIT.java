@@ -116,7 +116,7 @@ class RunbookIT {
         shop.drain();
 
         assertThat(run("find")).contains(first.toString(), second.toString());
-        assertThat(sql("SELECT")).singleElement().asString().contains("broker maintenance");
+        assertThat(run("status")).contains("broker maintenance");
         run("resume");
         shop.drain();
 
