@@ -33,7 +33,7 @@ function createChart(element, lines, data) {
         fill: dash ? undefined : `${color}22`,
         width: 2,
         spanGaps: true,
-        points: { show: false },
+        points: { show: Boolean(dash), size: 4 },
         value: (chart, value, series, index) => (index == null ? chart.data?.[series]?.at(-1) : value) ?? "–",
       })),
     ],
