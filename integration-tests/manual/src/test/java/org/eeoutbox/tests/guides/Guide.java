@@ -35,12 +35,29 @@ final class Guide implements TestWatcher, AfterAllCallback {
 
     /** Takes the page's path below {@code docs}. */
     Guide(String name) {
+        this(name, "", "");
+    }
+
+    /** The part of a page from one heading, such as {@code ## Retries}, up to another. An empty one stands for the page's edge. */
+    Guide(String name, String from, String until) {
+        String page = read("docs/" + name);
         this.name = name;
-        this.blocks = FENCED.matcher(read("docs/" + name))
+        this.blocks = FENCED.matcher(page)
+                .region(find(page, from, 0), find(page, until, page.length()))
                 .results()
                 .map(block ->
                         new Block(block.start(), block.group(1), block.group(2).stripIndent() + "\n"))
                 .toList();
+    }
+
+    private static int find(String page, String heading, int edge) {
+        int position = heading.isEmpty() ? edge : page.indexOf("\n" + heading + "\n");
+        assertThat(position).as("the position of the heading '%s'", heading).isNotNegative();
+        return position;
+    }
+
+    List<Integer> positions() {
+        return blocks.stream().map(Block::position).toList();
     }
 
     static String read(String fileInCheckout) {
