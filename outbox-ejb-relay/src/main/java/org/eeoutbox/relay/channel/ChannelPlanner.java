@@ -116,7 +116,8 @@ final class ChannelPlanner {
 
     private ChannelPlan withConsumers(ChannelPlan plan, Set<String> ofOutbox) {
         Optional<ConsumerPlan> typed = consumers.plan(plan.name(), ofOutbox);
-        typed.flatMap(ConsumerPlan::subscription).ifPresent(incoming -> unfed.requireIncoming(incoming.properties()));
+        typed.flatMap(ConsumerPlan::subscription)
+                .ifPresent(incoming -> unfed.requireIncoming(plan.name(), incoming.properties()));
         return typed.map(plan::with)
                 .or(() -> consumers.ofUntyped(plan.name()).map(plan::with))
                 .orElse(plan);

@@ -41,7 +41,22 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
     }
 
     /** Checks the connector that feeds a channel's typed consumers. */
-    void requireIncoming(ChannelProperties source) {
+    void requireIncoming(String channel, ChannelProperties source) {
+        try {
+            requireIncoming(source);
+        } catch (OutboxConfigurationException e) {
+            // A loopback falls back to the server's connector if ours is missing, which is then the real cause.
+            if (outgoing(channel)
+                    .value(CONNECTOR)
+                    .filter(MessagingEnvironment::isOwn)
+                    .isPresent()) {
+                requireOutgoing(channel);
+            }
+            throw e;
+        }
+    }
+
+    private void requireIncoming(ChannelProperties source) {
         requireConnector(source, "To consume without it, use outbox-kafka, outbox-jms or outbox-rabbitmq.");
     }
 

@@ -34,6 +34,7 @@ class ChannelPlanTest {
             "war", MessagingSupport.of(true, true, false, OWN, Set.of()),
             // Without an implementation of Reactive Messaging.
             "bare", MessagingSupport.of(true, false, false, OWN, Set.of()),
+            "no connectors", MessagingSupport.of(true, false, false, Set.of(), Set.of()),
             // The outbox is in the EAR's lib directory.
             "ear", MessagingSupport.of(true, true, true, OWN, Set.of()),
             // Several WARs of an EAR contain the outbox and its connectors.
@@ -222,6 +223,17 @@ class ChannelPlanTest {
         } else {
             assertThat(logged).contains("CONNECTOR_WARNING", warning);
         }
+    }
+
+    @Test
+    void aMissingConnectorIsNamedRatherThanItsLoopbacksFallback() {
+        DeploymentFacts facts = facts("event", "no connectors", settings("outbox", "outbox-kafka"));
+
+        assertThat(new ChannelPlanner(facts).plan().problems())
+                .singleElement()
+                .extracting(Throwable::getMessage)
+                .asString()
+                .contains("Add the dependency org.eeoutbox:outbox-kafka");
     }
 
     private static ChannelProperties incoming(DeploymentPlan plan) {
