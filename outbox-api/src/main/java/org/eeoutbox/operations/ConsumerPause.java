@@ -1,6 +1,7 @@
 package org.eeoutbox.operations;
 
 import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A consumer that an operator has {@linkplain OutboxOperations#pauseConsumer paused}.
@@ -11,4 +12,5 @@ import java.time.Instant;
  * @param actor who has paused it
  * @param reason as that operator gave it
  */
+@NullMarked
 public record ConsumerPause(String channel, String consumer, Instant since, String actor, String reason) {}

@@ -6,9 +6,12 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -51,8 +54,19 @@ final class StatusCommand extends BaseCommand {
         } else {
             List<List<String>> rows = new ArrayList<>();
             rows.add(List.of(
-                    "CHANNEL", "STATE", "PENDING", "WAITING", "QUARANTINED", "BLOCKED", "OLDEST PENDING", "REASON"));
-            overview.channels().forEach(channel -> rows.add(row(channel)));
+                    "CHANNEL",
+                    "CONSUMER",
+                    "STATE",
+                    "PENDING",
+                    "WAITING",
+                    "QUARANTINED",
+                    "BLOCKED",
+                    "OLDEST PENDING",
+                    "REASON"));
+            overview.channels().stream()
+                    .map(StatusCommand::row)
+                    .sorted(Comparator.comparing(row -> row.get(0)))
+                    .forEach(rows::add);
             new TableReport(out()).table(rows);
         }
         pauses.forEach(pause -> out().println(Texts.cell(describe(pause), Integer.MAX_VALUE)));
@@ -68,9 +82,12 @@ final class StatusCommand extends BaseCommand {
         return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names)).inspectAs("outboxctl");
     }
 
+    /** A consumer's parked events stand under the channel that they came from. */
     private static List<String> row(ChannelStatus channel) {
+        Optional<ParkingChannel> parked = ParkingChannel.parse(channel.name());
         return Stream.of(
-                        channel.name(),
+                        parked.map(ParkingChannel::channel).orElse(channel.name()),
+                        parked.map(ParkingChannel::consumer).orElse(""),
                         Names.of(channel.state()),
                         channel.pending(),
                         channel.waiting(),

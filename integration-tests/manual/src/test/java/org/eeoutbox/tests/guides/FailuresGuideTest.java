@@ -3,6 +3,7 @@ package org.eeoutbox.tests.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -86,11 +87,28 @@ class FailuresGuideTest {
 
             shop.assertRows(itemsOf("billing"), "tea", "cups");
             shop.assertRows(itemsOf("shipping"), "tea", "cups");
-            shop.assertSession(PAGE.block("console", "orders@billing   ok"));
+            shop.assertSession(PAGE.block("console", "billing   ok"));
             shop.assertPrinted(PAGE.block("text", "OUTBOX-362"));
             assertThat(shop.printed())
                     .filteredOn(line -> line.contains("OUTBOX-362"))
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void aPausedConsumerCatchesUpInOrder() throws Exception {
+        List<String> commands = PAGE.block("sh", "outboxctl pause").lines().toList();
+        try (Application shop = shop().deploy()) {
+            shop.startNode();
+            assertThat(shop.outboxctl(commands.get(0))).contains("the other consumers go on");
+            shop.assertPrinted("INFO OUTBOX-370 The consumer 'billing' of channel 'orders' is paused on this node. …");
+            shop.fire(shop.create("ItemOrdered", 42, "cups"), shop.create("ItemOrdered", 42, "milk"));
+            shop.assertRows(itemsOf("shipping"), "cups", "milk");
+            shop.assertRows(itemsOf("billing"));
+
+            shop.outboxctl(commands.get(1));
+
+            shop.assertRows(itemsOf("billing"), "cups", "milk");
         }
     }
 
