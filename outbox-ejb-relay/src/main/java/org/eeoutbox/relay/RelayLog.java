@@ -34,7 +34,7 @@ public enum RelayLog implements LogMessage {
             206,
             Level.INFO,
             "An external reader publishes ('outbox.relay=external'); this node stores events and "
-                    + "deletes them once they are read."),
+                    + "moves them to the history once they are read."),
     /** Sends fail. */
     SEND_FAILED(210, Level.WARNING, "Channel %s failed to send event %s: %s%s"),
     /** No send succeeds. */

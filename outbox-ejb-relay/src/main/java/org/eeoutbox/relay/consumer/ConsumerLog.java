@@ -21,7 +21,7 @@ public enum ConsumerLog implements LogMessage {
     POOL_EXHAUSTED(
             326,
             Level.WARNING,
-            "Local delivery on channel %s is waiting for a database connection. The pool needs one for each of 'outbox.relay.workers', and one for each concurrent call."),
+            "Local delivery on channel %s is waiting for a database connection. Besides the application's own connections, the pool needs 'outbox.relay.workers' for each channel, one more for the relay, and one for each concurrent call and spare thread."),
     ONLY_CONSUMED(
             327,
             Level.INFO,

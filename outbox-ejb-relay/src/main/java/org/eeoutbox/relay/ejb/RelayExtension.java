@@ -74,9 +74,11 @@ public class RelayExtension implements Extension {
         }
         if (HostLoaders.of(RelayExtension.class).isPresent()
                 && RelayExtension.class.getResource("WarRelay.class") != null) {
-            discovery.addDefinitionError(new OutboxConfigurationException("The EAR has outbox-ejb-relay twice, with"
-                    + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
-                    + " org.eeoutbox:outbox-ejb-relay from other dependencies, such as outbox-kafka."));
+            discovery.addDefinitionError(
+                    new OutboxConfigurationException(
+                            "The EAR has outbox-ejb-relay twice, with"
+                                    + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
+                                    + " org.eeoutbox:outbox-ejb-relay from the dependencies that 'mvn dependency:tree' shows with it."));
         } else if (stores && outboxes.contains(OWN) && !relays.contains(OWN) && !isOff()) {
             discovery.addDefinitionError(
                     new OutboxConfigurationException(outboxes.containsAll(relays) ? NO_EJB : STALE_EJB));
