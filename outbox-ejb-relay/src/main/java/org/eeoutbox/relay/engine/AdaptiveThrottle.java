@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * <p>While the application is quiet there is no limit. Otherwise a drain starts at the floor, where it measures the
  * baseline commit time. The limit then rises while commits stay near the baseline, and falls when they do not. It returns to
  * the floor regularly, because the application's load changes.
+ *
+ * <p>The limit rises by a quarter every 200 ms, so it can triple in a second. It falls when commits take 10% longer than at the
+ * floor, or the slowest ones 20%. The baseline is measured again every 5 to 50 seconds. If other nodes add more events than are
+ * drained, the floor doubles about every ten seconds until the backlog shrinks.
  */
 @NullMarked
 public final class AdaptiveThrottle {

@@ -13,6 +13,10 @@ import org.eeoutbox.jpa.jdbc.Sql;
  * The look-up indexes of the history's partitions, from schema version 4. While a partition receives rows it has only a BRIN
  * index, which costs a settlement almost nothing. It gets its B-trees once it has closed, when they can be built in one pass
  * without blocking relays. The default partition never closes, so it has them all the time.
+ *
+ * <p>Each retention run summarizes the new rows, so a look-up reads the last minute's rows and those blocks of the open partition
+ * that may hold the key. Summarizing reads each new row once. After a bulk import into the history, {@code seq_tup_read} therefore
+ * rises by about the number of imported rows within a minute. Later runs do not read them again, until the B-trees are built.
  */
 record HistoryIndexes(Runner transactions) {
 
