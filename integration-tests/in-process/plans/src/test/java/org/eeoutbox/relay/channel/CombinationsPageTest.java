@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Holds the first table of docs/reference/combinations.md against the channel plan. */
+/** Holds the table of combinations in docs/brokers.md against the channel plan. */
 class CombinationsPageTest {
 
     private static final Map<String, String> PACKAGINGS =
@@ -18,8 +18,8 @@ class CombinationsPageTest {
 
     @Test
     void eachCellSaysWhatThePlanDecides() throws IOException {
-        List<List<String>> table = Files.readAllLines(Path.of("../../../docs/reference/combinations.md")).stream()
-                .dropWhile(line -> !line.startsWith("|"))
+        List<List<String>> table = Files.readAllLines(Path.of("../../../docs/brokers.md")).stream()
+                .dropWhile(line -> !line.startsWith("| events come from "))
                 .takeWhile(line -> line.startsWith("|"))
                 .filter(line -> !line.startsWith("|-"))
                 .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
