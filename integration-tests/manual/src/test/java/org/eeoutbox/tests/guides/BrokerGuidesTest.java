@@ -13,43 +13,73 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class BrokerGuidesTest {
     private static final String STRICT = "outbox.messaging.strict=true\n";
+    private static final String CONCURRENT = "outbox.consumer.orders.concurrency=8\n";
     private static final String BROKER = "A connector logs this, and needs its broker.";
     private static final String SERVER = "A server's own setting.";
 
     @RegisterExtension
     static final Guide KAFKA = new Guide("brokers/kafka.md")
-            .notRun("orders.acks", "BrokerPagesTest compares it.")
             .notRun("OUTBOX-211", BROKER)
             .notRun("<logging ", "KafkaLogIT starts Open Liberty with it.")
             .notRun("kafka.level", SERVER)
-            .notRun("/subsystem=logging", SERVER);
-
-    @RegisterExtension
-    static final Guide CONSUMING = new Guide("brokers/kafka-consuming.md")
+            .notRun("/subsystem=logging", SERVER)
             .notRun("OUTBOX-520", BROKER)
             .notRun("OUTBOX-521", BROKER)
-            .notRun("OUTBOX-530", BROKER);
+            .notRun("kafka-clients-3.9.2", "WildFlyKafkaClientIT runs it.");
 
     @RegisterExtension
     static final Guide SECURITY = new Guide("brokers/kafka-security.md");
 
     @RegisterExtension
-    static final Guide JMS =
-            new Guide("brokers/jms.md").notRun("OUTBOX-501", BROKER).notRun("OUTBOX-502", BROKER);
+    static final Guide JMS = new Guide("brokers/jms.md");
 
     @RegisterExtension
-    static final Guide RABBIT =
-            new Guide("brokers/rabbitmq.md").notRun("OUTBOX-510", BROKER).notRun("OUTBOX-513", BROKER);
+    static final Guide RABBIT = new Guide("brokers/rabbitmq.md").notRun("OUTBOX-513", BROKER);
 
     @RegisterExtension
     static final Guide AMQP = new Guide("brokers/amqp.md");
 
     @Test
     void kafka() throws Exception {
-        assertPublishes(KAFKA.properties("connector") + KAFKA.properties("topic"));
-        assertConsumes(CONSUMING.properties("orders.connector")
-                + CONSUMING.properties("group.id")
-                + CONSUMING.properties("failure-strategy"));
+        assertPublishes(KAFKA.properties("outgoing.orders.connector") + KAFKA.properties("topic"));
+        assertConsumes(KAFKA.properties("incoming.orders.connector")
+                + KAFKA.properties("group.id")
+                + KAFKA.properties("failure-strategy"));
+    }
+
+    @Test
+    void theStartLogsTheLineThatPinsTheGroup() throws Exception {
+        String log = KAFKA.block("text", "OUTBOX-364");
+
+        try (Application billing = kafkaConsumer().deploy()) {
+            billing.assertPrinted(log);
+        }
+        assertThat(log).endsWith(KAFKA.properties("group.id"));
+    }
+
+    @Test
+    void aConsumerThatSortsFirstChangesTheGroupUnlessItIsPinned() throws Exception {
+        String audit = """
+                @ApplicationScoped public class Audit {
+                    @Incoming("orders") @Idempotent("audit") public void on(OrderPlaced event) {}
+                }""";
+
+        try (Application derived = kafkaConsumer().java(audit).deploy()) {
+            derived.assertPrinted("INFO OUTBOX-320 … in the group 'audit.orders'.");
+        }
+        try (Application pinned = kafkaConsumer()
+                .java(audit)
+                .properties(KAFKA.properties("group.id"))
+                .deploy()) {
+            pinned.assertPrinted("INFO OUTBOX-320 … in the group 'billing.orders'.");
+        }
+    }
+
+    private static Project kafkaConsumer() throws Exception {
+        return new Project()
+                .without("Orders")
+                .java("public record OrderPlaced(UUID orderId, BigDecimal total) {}")
+                .properties(STRICT + KAFKA.properties("incoming.orders.connector"));
     }
 
     @Test
@@ -60,7 +90,7 @@ class BrokerGuidesTest {
                         @ApplicationScoped public class Prices {
                             @Incoming("prices") public void on(Price price) { System.out.println(price); }
                         }""")
-                .properties(STRICT + CONSUMING.properties("prices"))
+                .properties(STRICT + KAFKA.properties("prices"))
                 .deploy()) {
             shop.outbox().receive("prices", "price.changed", "{\"product\":\"tea\",\"amount\":10}");
 
@@ -91,7 +121,8 @@ class BrokerGuidesTest {
     @Test
     void jms() throws Exception {
         assertPublishes(JMS.properties("outgoing.orders.connector") + JMS.properties("message-type"));
-        assertConsumes(JMS.properties("incoming") + JMS.properties("concurrency"));
+        assertConsumes(JMS.properties("incoming.orders.destination=jms") + CONCURRENT);
+        assertConsumes(JMS.properties("provider-url") + JMS.properties("VirtualTopic"));
     }
 
     @Test
@@ -105,9 +136,7 @@ class BrokerGuidesTest {
     @Test
     void rabbitMq() throws Exception {
         assertPublishes(RABBIT.properties("outgoing.orders.connector") + RABBIT.properties("routing-key="));
-        assertConsumes(RABBIT.properties("incoming.orders.connector")
-                + RABBIT.properties("routing-keys")
-                + RABBIT.properties("concurrency"));
+        assertConsumes(RABBIT.properties("incoming.orders.connector") + RABBIT.properties("routing-keys") + CONCURRENT);
     }
 
     @Test

@@ -35,13 +35,7 @@ class BrokerPagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "kafka-consuming.md, orders",
-        "kafka-consuming.md, prices",
-        "jms.md, orders",
-        "rabbitmq.md, orders",
-        "amqp.md, orders"
-    })
+    @CsvSource({"kafka.md, orders", "kafka.md, prices", "jms.md, orders", "rabbitmq.md, orders", "amqp.md, orders"})
     void theConsumersKeysAllTakeEffect(String page, String channel) throws IOException {
         assertConsumes(channel, settings(page, "." + channel + ".", OUTGOING));
     }
@@ -58,12 +52,13 @@ class BrokerPagesTest {
     }
 
     @Test
-    void theGuideShowsTheErrorOfAnUnsafeSetting() throws IOException {
+    void anUnsafeSettingFailsTheDeployment() throws IOException {
         String settings = settings("kafka.md", OUTGOING) + OUTGOING + "orders.acks=1\noutbox.channels=orders";
 
         assertThat(new ChannelPlanner(facts(settings, List.of(), WAR)).plan().problems())
                 .extracting(Throwable::getMessage)
-                .containsExactly(blocks("kafka.md", "text").get(0).strip());
+                .containsExactly(
+                        "'mp.messaging.outgoing.orders.acks' is '1'; it must be all: anything else loses acked events.");
     }
 
     private static void assertPublishes(String settings) throws IOException {
