@@ -63,8 +63,11 @@ import java.lang.annotation.Target;
  *
  * <p>An override keeps the annotation of the method that it overrides or implements, unless it has its own. On a class, it
  * applies to the methods that the class declares, also in its subclasses, and to the {@code @Incoming} methods that it inherits.
+ * The nearest annotation names the consumer: the outbox looks at the method and its class, then at each method that it overrides
+ * or implements and their classes, and last at the classes that inherit the method. A stereotype can carry the annotation too.
  *
- * <p>A method that cannot be served fails the deployment.
+ * <p>A method that cannot be served fails the deployment. That includes one that the container cannot intercept, because it is
+ * private, static or final, or is package-private and inherited from another package.
  */
 @Documented
 @InterceptorBinding

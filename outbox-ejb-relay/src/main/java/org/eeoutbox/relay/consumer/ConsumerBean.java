@@ -31,6 +31,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A consumer method that is ready to be called, through its bean's interceptors. Thread-safe.
  *
+ * <p>Servers do not intercept the following inherited methods. The fix is always to override the method in the bean, and to
+ * call {@code super}.
+ *
+ * <ul>
+ *   <li>An EJB inherits an {@code @Idempotent} default method. This works only on WildFly, in an EJB without a no-interface
+ *       view. Otherwise the deployment fails.
+ *   <li>On Open Liberty, an EJB with a no-interface view inherits the method from a package-private class. The deployment
+ *       fails.
+ *   <li>A CDI bean inherits an {@code @Idempotent} method {@code on(T)} from a package-private class that is not abstract,
+ *       and has an overload of it. Weld skips that method, so each delivery fails before the call.
+ * </ul>
+ *
  * @param unchecked whether {@link #requireInterception} is still due
  */
 record ConsumerBean(

@@ -10,7 +10,13 @@ import org.eeoutbox.relay.delivery.schedule.Job;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the jobs that the scheduler has gathered, and finishes those whose event has reached all its consumers. */
+/**
+ * Runs the jobs that the scheduler has gathered, and finishes those whose event has reached all its consumers.
+ *
+ * <p>On a local channel, a batch that has run for over a second has outlasted the relay's claim. After a rollback, only the
+ * first event of each aggregate is then delivered singly, and the later ones can form a new batch. So an event that hangs
+ * may be called a few times before it uses an attempt.
+ */
 final class JobBatch implements Batcher.Batch {
 
     private final BatchDelivery delivery;

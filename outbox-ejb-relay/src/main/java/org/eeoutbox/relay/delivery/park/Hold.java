@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * <p>An event passes the queue in two cases. A redelivery from before the queue does, since behind it, its effect would come
  * last. And where the inbox rejects gaps, an event does that the queue may be waiting for. The inbox then keeps the order, and
  * such an event is parked outside the queue if it fails.
+ *
+ * <p>While the relay is delivering the last few copies, a new event waits for up to a second instead of being parked, so
+ * that a busy aggregate returns to direct delivery. If an operator discards, skips, repairs or erases a local event during
+ * its call, no copy is made and no further consumer is called.
  */
 public final class Hold {
 

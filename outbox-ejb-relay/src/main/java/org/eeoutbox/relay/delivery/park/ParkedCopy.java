@@ -33,6 +33,23 @@ import org.eeoutbox.spi.Utf8;
  * {@code ce.<name>}, and a detail of the broker's record {@code outbox.<name>}. A header or attribute whose name the outbox
  * does not allow becomes {@code outbox.header.<n>} or {@code outbox.attribute.<n>}, with the URL-encoded name, an equals sign
  * and the value. The copy of a tenant's event is stored as that tenant's, in the form of {@link QualifiedId}.
+ *
+ * <p>A copy can have these further headers:
+ *
+ * <ul>
+ *   <li>{@code outboxtenant} has the event's tenant, also a derived one. The delivery reads {@code ce.outboxtenant}.
+ *   <li>{@code outbox.key}, {@code outbox.topic}, {@code outbox.partition}, {@code outbox.offset} and {@code
+ *       outbox.timestamp} describe a Kafka record. A binary key is in {@code outbox.key.base64}.
+ *   <li>{@code outbox.raw.<n>} has a Kafka header that is binary, repeated or without a value: its name, a colon and Base64.
+ *   <li>{@code outbox.method} names the method for the event. A version of the consumer without it leaves the copy to one
+ *       that has it.
+ *   <li>{@code outbox.taken-by} instead names another consumer that has received the event. The copy only preserves the
+ *       order.
+ *   <li>{@code outbox.unknown-to} instead lists the channel's consumers, if the event has no type or none of them matches
+ *       it.
+ *   <li>{@code outbox.failure} has a permanent failure or a wait, as a {@link RecordedFailure}.
+ *   <li>{@code outbox.reprocess} and {@code outbox.row} mark an operator's request to reprocess an event.
+ * </ul>
  */
 public final class ParkedCopy {
 

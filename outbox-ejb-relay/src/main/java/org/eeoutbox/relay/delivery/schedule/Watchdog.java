@@ -14,6 +14,10 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
  * timeout, and takes the job from a call that ignores the interrupt. Guarded by the scheduler's lock.
  *
  * <p>It needs none of the scheduler's threads, since all of them may be blocked by the run that it has to end.
+ *
+ * <p>A batch's commit is watched like a call, under the name of the batch's last event. Once it has succeeded, only {@code
+ * timeout} can interrupt the synchronizations that follow it, and they get that time for each event of the batch. A batch
+ * that waits in the inbox for another transaction gives up after {@code slow-after}.
  */
 final class Watchdog {
 

@@ -38,6 +38,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>The batch is acked only if it has committed the database transaction that it began. That is checked after each call, and
  *       before the commit. Otherwise its events are delivered singly, and the inbox skips those that are done.
  * </ol>
+ *
+ * <p>If a call has committed, the batch commits what that call wrote afterwards, and ends. If a call has rolled back, so
+ * does the batch. One case differs from single delivery: a call rolls back, and then makes further writes durable by itself.
+ * With a later commit, these writes repeat once. In auto-commit they do not repeat, but they precede the effects of the
+ * batch's earlier events. pgjdbc 42.7.13 and later are in auto-commit after an SQL {@code ROLLBACK} in an XA transaction.
  */
 public final class Batch implements SharedTransaction, Synchronization {
 

@@ -17,6 +17,15 @@ import org.jspecify.annotations.Nullable;
  * The database's side of a batch's transaction. It knows whether the connection is still in that transaction, and lets another
  * thread roll it back, for which JTA has no portable way. Thread-safe: the batch cannot end, and so return its connection to the
  * pool, during that rollback.
+ *
+ * <p>That rollback is for a slow call that ignores its interrupt, and may be waiting for a lock of its own batch. PostgreSQL
+ * by default never ends such a wait, so there the batch is rolled back as soon as any session waits for one of its locks,
+ * and the call's further writes fail. If the call then ends the failed transaction by itself and makes other writes durable,
+ * those repeat once. On H2 the batch is always rolled back. The rollback waits for a running SQL statement, and a call that
+ * has committed by itself is left alone.
+ *
+ * <p>Until the call returns, its event uses attempts only once the call has exceeded {@code timeout}. Another node may
+ * deliver the event before that, also on a local channel.
  */
 final class BatchConnection {
 

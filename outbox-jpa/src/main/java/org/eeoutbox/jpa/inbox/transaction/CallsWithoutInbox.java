@@ -33,6 +33,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>InnoDB needs a savepoint before the call, which enlists the outbox's data source. That would break a consumer of another
  * non-XA data source, so a method gets one only after a call of it has enlisted the outbox's database and no other.
+ *
+ * <p>So a method's first call is not checked. If a later call uses another data source too, it is repeated without using an
+ * attempt, and the method is no longer checked (OUTBOX-312).
+ *
+ * <p>A call may commit by itself, for example with a procedure or {@code TRUNCATE}, and the session's status counters tell
+ * that from a rollback. If such a call also catches an SQL error while any session begins to wait for a row lock, a deadlock
+ * cannot be ruled out. The call then fails although its earlier writes have committed.
  */
 @ApplicationScoped
 @SuppressWarnings("NullAway.Init")

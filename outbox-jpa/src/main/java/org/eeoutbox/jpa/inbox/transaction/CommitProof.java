@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A database of the first kind is asked through its driver, on every enlisted connection. For the second kind, the
  * transaction must have left a {@link Trace} before the call. Used by the transaction's thread only.
+ *
+ * <p>On PostgreSQL the check runs no statement. On the other databases it costs one statement per transaction with the
+ * inbox, and three without.
  */
 public final class CommitProof implements Synchronization {
 

@@ -4,7 +4,13 @@ import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.spi.OutboxStore.Failed;
 
-/** Finds the events that wait because their consumer has asked for that. No index has the error kind, so the search is limited. */
+/**
+ * Finds the events that wait because their consumer has asked for that. No index has the error kind, so the search is
+ * limited.
+ *
+ * <p>A wait's age counts from when its event was fired or parked, also for a scheduled event. It is taken from the 1,000
+ * waiting events of each shard that are due next.
+ */
 public final class RequestedWaits {
 
     /** So many of a shard's events with a due time are examined, the earliest first. */
