@@ -9,12 +9,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class BatchesGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("batches.md").notRun("OUTBOX-348", "It needs a deadlock, as in BatchesTest.");
+    static final Guide PAGE = new Guide("batches.md");
 
     /** An invoice notes its transaction, and one of 13 fails. */
     private static Project shop() throws IOException {
         return new Project()
-                .java(PAGE.java("class Billing"))
+                .java(Guide.quote("consuming.md", "java", "class Billing"))
                 .properties(PAGE.properties("batch-size"))
                 // Batches would otherwise shrink on a slow machine.
                 .properties("outbox.consumer.orders.slow-after=1h")

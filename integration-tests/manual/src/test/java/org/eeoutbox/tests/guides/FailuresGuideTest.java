@@ -9,7 +9,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class FailuresGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("failures.md")
+    static final Guide PAGE = new Guide("failures.md", "", "## Retries");
+
+    @RegisterExtension
+    static final Guide AFTER_RETRIES = new Guide("failures.md", "## Pause a consumer", "")
             .notRun("ON CONFLICT", "It is PostgreSQL's syntax, for a table that the tutorial does not have.");
 
     /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */
@@ -87,7 +90,13 @@ class FailuresGuideTest {
 
             shop.assertRows(itemsOf("billing"), "tea", "cups");
             shop.assertRows(itemsOf("shipping"), "tea", "cups");
-            shop.assertSession(PAGE.block("console", "billing   ok"));
+            shop.assertSession("""
+                    $ outboxctl status
+                    CHANNEL  CONSUMER  STATE  PENDING  WAITING  QUARANTINED  BLOCKED  OLDEST PENDING  REASON
+                    orders             ok     0        0        0            0        0 s             No event is late, blocked or quarantined.
+                    orders   billing   ok     0        0        0            0        0 s             No event is late, blocked or quarantined.
+                    orders   shipping  ok     0        0        0            0        0 s             No event is late, blocked or quarantined.
+                    """);
             shop.assertPrinted(PAGE.block("text", "OUTBOX-362"));
             assertThat(shop.printed())
                     .filteredOn(line -> line.contains("OUTBOX-362"))
@@ -97,7 +106,8 @@ class FailuresGuideTest {
 
     @Test
     void aPausedConsumerCatchesUpInOrder() throws Exception {
-        List<String> commands = PAGE.block("sh", "outboxctl pause").lines().toList();
+        List<String> commands =
+                AFTER_RETRIES.block("sh", "outboxctl pause").lines().toList();
         try (Application shop = shop().deploy()) {
             shop.startNode();
             assertThat(shop.outboxctl(commands.get(0))).contains("the other consumers go on");
@@ -121,10 +131,12 @@ class FailuresGuideTest {
             shop.startNode();
 
             // The times are shorter here, and the line that the call has reached depends on the machine.
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-332")
+            shop.assertPrinted(AFTER_RETRIES
+                    .block("text", "OUTBOX-332")
                     .replace("for 5 s", "for …")
                     .replaceFirst("at java.*\\)\\.", "at …."));
-            shop.assertPrinted(PAGE.block("text", "CallTimeoutException").replace("(6 s)", "(1 s)"));
+            shop.assertPrinted(
+                    AFTER_RETRIES.block("text", "CallTimeoutException").replace("(6 s)", "(1 s)"));
             shop.call("Billing", "fix");
             shop.assertRows(itemsOf("billing"), "slow");
         }

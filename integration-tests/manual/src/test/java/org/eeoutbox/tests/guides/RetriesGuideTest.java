@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class RetriesGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("retries.md");
+    static final Guide PAGE = new Guide("failures.md", "## Retries", "## Pause a consumer");
 
     private static Project shop() throws IOException {
         return new Project()
@@ -33,7 +33,9 @@ class RetriesGuideTest {
             shop.startNode();
             shop.call("FakeMailProvider", "respondWith", 422);
             shop.call("Orders", "place", ONE);
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
+            shop.assertPrinted("""
+                    SEVERE OUTBOX-217 Event 01a2bfbf-4f31-7a52-9c0e-5d7b21c6e8a4 (order.placed, sequence 1) of channel 'orders' failed in the consumer 'mailer' and is in quarantine after 1 attempt (PermanentFailureException). Inspect it with 'outboxctl show 01a2bfbf-4f31-7a52-9c0e-5d7b21c6e8a4', then republish or discard it.
+                    """);
             assertThat(shop.printed()).containsOnlyOnce("mail for 1: 422");
 
             shop.call("FakeMailProvider", "failWith", new ValidationException("No address"));
@@ -43,7 +45,11 @@ class RetriesGuideTest {
             shop.call("FakeMailProvider", "respondWith", 429);
             shop.call("Orders", "place", TEN);
             shop.assertPrinted(PAGE.block("text", "OUTBOX-338"));
-            shop.assertSession(PAGE.block("console", "outboxctl find"));
+            shop.assertSession("""
+                    $ outboxctl find --state waiting
+                    ID                                    CHANNEL  CONSUMER  AGGREGATE                                   SEQUENCE  TYPE          SINCE                        WAITING                                        ATTEMPTS  ERROR
+                    01a2bfbf-4f53-7b1e-9c0d-3e5a7d214b68  orders   mailer    order c4a8420e-63a9-4e91-bdd7-7a42995e1513  1         order.placed  2026-12-29T03:01:55.907574Z  retry-after until 2026-12-29T03:02:25.925077Z  0         retry-after: shop.Mailer.on: org.eeoutbox.RetryAfterException: The provider limits our rate.
+                    """);
 
             shop.call("FakeMailProvider", "failWith", new UncheckedIOException(new ConnectException()));
             shop.call("Orders", "place", TOTAL);
@@ -88,6 +94,8 @@ class RetriesGuideTest {
     void aMisspeltConsumerFailsTheDeployment() throws Exception {
         Project project = shop().properties("outbox.consumer.orders@mailr.attempts.max=3");
 
-        assertThrown(PAGE.block("text", "mailr"), project::deploy);
+        assertThrown("""
+                    'outbox.consumer.orders@mailr.attempts.max' names no consumer of the channel 'orders', which has [billing, mailer]. … Did you mean 'outbox.consumer.orders@mailer.attempts.max'?
+                    """, project::deploy);
     }
 }

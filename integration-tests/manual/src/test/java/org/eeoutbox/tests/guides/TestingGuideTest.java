@@ -19,8 +19,8 @@ class TestingGuideTest {
     @Test
     void theSamplesPass() throws Exception {
         Output output = new Project()
-                .java(Guide.quote("retries.md", "java", "class Mailer"))
-                .properties(Guide.quote("retries.md", "properties", "on-failure"))
+                .java(Guide.quote("failures.md", "java", "class Mailer"))
+                .properties(Guide.quote("failures.md", "properties", "The mailer tries"))
                 .java("""
                         @ApplicationScoped
                         public class HttpMailProvider implements Mailer.MailProvider {

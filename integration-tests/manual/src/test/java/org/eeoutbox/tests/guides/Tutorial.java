@@ -23,7 +23,7 @@ final class Tutorial {
     /** A value for {@code outbox.payload.keys}, without its name. */
     static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
-    /** Implements the interface of the mailer in retries.md. */
+    /** Implements the interface of the mailer in failures.md. */
     static final String FAKE_MAIL_PROVIDER = """
             @ApplicationScoped
             public class FakeMailProvider implements Mailer.MailProvider {
