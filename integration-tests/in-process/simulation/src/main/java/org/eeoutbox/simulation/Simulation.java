@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         exitCodeOnExecutionException = 1,
         description = {
             "Runs the real relay and delivery engine on two nodes, under settings, events, failures and operations"
-                    + " that a seed chooses, and checks the promises in docs/model/simulation.md.",
+                    + " that a seed chooses, and checks the promises in the simulation's README.md.",
             "",
             "Prints a shortened history for each seed that breaks a promise, and then exits with 1."
                     + " Needs JDK 17 and Maven 3.8.",

@@ -23,7 +23,8 @@ class MarkdownLinksTest {
         Path root = Path.of("../..").toRealPath();
         Map<Path, MarkdownPage> pages = pages(root);
 
-        assertThat(pages.keySet()).contains(root.resolve("README.md"), root.resolve("docs/model/README.md"));
+        assertThat(pages.keySet())
+                .contains(root.resolve("README.md"), root.resolve("integration-tests/faults/model/README.md"));
         assertThat(brokenLinks(root, pages))
                 .as("links to a missing file or heading")
                 .isEmpty();
