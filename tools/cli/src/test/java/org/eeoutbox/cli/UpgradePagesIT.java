@@ -85,9 +85,12 @@ class UpgradePagesIT {
         run(OPERATOR);
 
         assertThat(shop.published()).containsExactly(pending);
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+
+        open("../upgrading.md");
+        blocks.removeIf(block -> !block.startsWith("SELECT"));
         assertThat(database.sql(OPERATOR, blocks.remove()))
                 .isEqualTo(database.sql("SELECT channel, published_at FROM outbox_published"));
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
     }
 
     @Test
@@ -132,31 +135,20 @@ class UpgradePagesIT {
         assertThat(database.sql(OPERATOR, tenants)).containsExactly("globex");
     }
 
-    private void checkForDamage() throws IOException, SQLException {
+    private void checkForDamage() throws SQLException {
         UUID processed = shop.published().get(0);
         UUID lost = shop.published().get(1);
         database.sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', '" + processed
                 + "'), ('shipping', '" + lost + "')");
 
         assertThat(database.sql(OPERATOR, blocks.remove()))
-                .isEqualTo(database.sql("SELECT published_at FROM outbox_published WHERE id = '" + processed + "'"));
-        assertThat(database.sql(OPERATOR, blocks.remove()))
                 .singleElement()
                 .asString()
                 .startsWith(lost + " order 1 ");
-        assertThat(database.sql(OPERATOR, queryOfTheChangelog()))
+        assertThat(database.sql(OPERATOR, blocks.remove()))
                 .singleElement()
                 .asString()
                 .startsWith(processed.toString());
-    }
-
-    private static String queryOfTheChangelog() throws IOException {
-        String changelog = Files.readString(Path.of("../../CHANGELOG.md"));
-        return BLOCK.matcher(changelog.substring(changelog.indexOf("### Effects that batches could lose")))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
     }
 
     @Test
