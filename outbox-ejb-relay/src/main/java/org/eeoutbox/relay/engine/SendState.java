@@ -2,7 +2,19 @@ package org.eeoutbox.relay.engine;
 
 import org.jspecify.annotations.NullMarked;
 
-/** The life cycle of a {@link Send}. A retry is a new send, from a later claim. */
+/**
+ * The life cycle of a {@link Send}. A retry is a new send, from a later claim.
+ *
+ * <pre>
+ * QUEUED ─▶ SENT ─┬─ ack ──────────────────────▶ ACKED ── commit ─▶ PUBLISHED
+ *                 ├─ the event's fault ────────▶ FAILED ─ commit ─▶ SET_ASIDE (waiting or quarantined)
+ *                 ├─ unexplained nack ─────────▶ SUSPECTED   (the row stays)
+ *                 ├─ its pipeline failed ──────▶ ABORTED     (the row stays)
+ *                 └─ channel failure, timeout ─▶ UNAVAILABLE (the row stays)
+ * </pre>
+ *
+ * <p>Later claims skip an aggregate while it has a send in SENT, ACKED or FAILED.
+ */
 @NullMarked
 enum SendState {
     /** Claimed, and waiting for its turn. If the claim ends first, the row stays pending. */

@@ -36,6 +36,11 @@ import org.jspecify.annotations.Nullable;
  * listed store has no thread while it is idle. For those, one permanent thread, the supervisor, starts every other: workers, polls,
  * retention, removals and the reading of the list. It calls neither a database nor the application, so nothing can hold it up. A
  * committing thread does not start a worker itself, because the new thread would inherit its context, including its tenant.
+ *
+ * <p>A worker of a listed store ends its thread after two seconds without work. Four polls and two retention runs are active at
+ * a time, but a slow one no longer counts. A failing store is retried outside that limit, every one to ten seconds. A poll that
+ * has hung for 30 seconds is abandoned and repeated, with at most two polls per store. Gauges and retention follow a poll, while
+ * its connection is still open. Retention runs at most once a minute, and every five minutes in an idle store.
  */
 public final class StoreRunner {
 

@@ -8,6 +8,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * An EJB module has a subclass of this, through which the outbox in the EAR's lib directory sees that module's beans. It
  * is separate from {@link ModuleResources} because Payara can inject it before the module's JNDI names are bound.
+ *
+ * <p>Code that outbox-starter-ear has generated extends this class, so it must keep its name.
  */
 @NullMarked
 public abstract class ModuleBeans {

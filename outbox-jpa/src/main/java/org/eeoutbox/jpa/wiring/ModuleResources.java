@@ -8,6 +8,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The container's resources. A server resolves them for the module that contains the bean's class, so a WAR and an EJB
  * jar each have their own subclass.
+ *
+ * <p>Code that outbox-starter-ear has generated extends this class, so it must keep its name.
  */
 @NullMarked
 public abstract class ModuleResources {

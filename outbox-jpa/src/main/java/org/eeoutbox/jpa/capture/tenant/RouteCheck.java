@@ -15,7 +15,12 @@ import org.eeoutbox.jpa.store.CaptureTarget;
 import org.eeoutbox.jpa.store.CaptureTarget.Route;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore.Scope;
 
-/** Keeps events out of a database in which nobody would publish them. Thread-safe. */
+/**
+ * Keeps events out of a database in which nobody would publish them. Thread-safe.
+ *
+ * <p>It compares the JDBC URL of the application's connection with the store's at each commit, and reads the tables only
+ * once for another URL.
+ */
 public final class RouteCheck {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.capture");

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * below the bounds, and at last begins anew. What it finds lowers the bound.
  *
  * <p>Safe for use by several threads.
+ *
+ * <p>The query of {@code pg_locks} that shows the writers runs at most 20 times a second and 5 % of the time, and once a second
+ * while the bounds trail by fewer than 100 positions. Every claim checks that the server has not restarted.
  */
 final class LowerBounds {
 
