@@ -28,6 +28,8 @@ import org.eeoutbox.spi.PayloadDeserializer;
  *
  * <p>JSON-B omits a property that is null. To a class that takes only some of an event's properties, that looks like a rename.
  * So such a class needs more evidence: the property cannot be null, it has vanished as a new name appeared, or it never comes.
+ *
+ * <p>A name from the payload is withheld if the payload is encrypted, or if the name looks like data, such as an address.
  */
 final class RenameWatch {
 

@@ -16,7 +16,13 @@ import org.eeoutbox.testing.junit.ApplicationContract.Reader;
 import org.eeoutbox.testing.junit.ApplicationContract.Reading;
 import org.eeoutbox.testing.junit.Contract.Event;
 
-/** Covers the values that no sample has, by putting them into a sample and letting the application read it. */
+/**
+ * Covers the values that no sample has, by putting them into a sample and letting the application read it.
+ *
+ * <p>The contract file records them under {@code values}: each enum's constants, the most demanding number and text that a field
+ * holds, {@code null} for a number or boolean that is not primitive, and {@code "equal elements"} for a list or array that keeps
+ * an element twice. A path such as <code>prices{}</code> stands for the keys of a map.
+ */
 record ValueProbe(ApplicationContract application, Reader reader) {
 
     /** Each is too much for the next smaller type: BigInteger, long, int, short and byte. */
