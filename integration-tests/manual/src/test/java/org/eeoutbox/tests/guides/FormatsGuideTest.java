@@ -23,8 +23,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class FormatsGuideTest {
+    /** RegistryPageTest runs the rest of the page. */
     @RegisterExtension
-    static final Guide PAGE = new Guide("formats.md");
+    static final Guide PAGE = new Guide("formats.md", "", "## Schema registries");
 
     private static final String KEYS = "2026a:" + Tutorial.KEY;
 
