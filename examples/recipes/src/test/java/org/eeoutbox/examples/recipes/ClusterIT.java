@@ -64,12 +64,9 @@ class ClusterIT {
         for (String script : OutboxScripts.of("postgresql")) {
             Rows.change(cluster.database(), script);
         }
-        for (String sql : RecipePagesTest.blocks("recipes/idempotency-key.md", "sql")) {
-            Rows.change(cluster.database(), sql);
-        }
-        Rows.change(
-                cluster.database(),
-                RecipePagesTest.blocks("recipes/webhook.md", "sql").get(0));
+        Rows.change(cluster.database(), RecipePagesTest.readme("CREATE TABLE stored_response"));
+        Rows.change(cluster.database(), RecipePagesTest.readme("DELETE FROM stored_response"));
+        Rows.change(cluster.database(), RecipePagesTest.readme("CREATE TABLE webhook_hold"));
         Rows.change(cluster.database(), PROBES);
         cluster.start(directory, endpoint.uri());
     }

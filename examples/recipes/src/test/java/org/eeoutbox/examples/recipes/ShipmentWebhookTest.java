@@ -58,8 +58,7 @@ class ShipmentWebhookTest {
     void start() throws IOException, SQLException {
         System.setProperty("webhook.url", endpoint.uri().toString());
         Rows.change(database, "DROP TABLE webhook_hold");
-        Rows.change(
-                database, RecipePagesTest.blocks("recipes/webhook.md", "sql").get(0));
+        Rows.change(database, RecipePagesTest.readme("CREATE TABLE webhook_hold"));
         Logger.getLogger("").addHandler(logging);
         outbox.enableParking();
     }
@@ -180,8 +179,7 @@ class ShipmentWebhookTest {
         assertThat(endpoint.requests()).hasSize(1);
         assertThat(outbox.quarantined()).hasSize(3);
 
-        Rows.change(
-                database, RecipePagesTest.blocks("recipes/webhook.md", "sql").get(1));
+        Rows.change(database, RecipePagesTest.readme("DELETE FROM webhook_hold"));
         republish();
         assertThat(endpoint.requests()).hasSize(4);
         assertThat(outbox.quarantined()).isEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The settings, commands and fragments of the pages whose classes examples/recipes tests. */
 class RecipeGuidesTest {
     private static final String SCHEDULING = "scheduling.md";
-    private static final String RECURRING = "recipes/recurring-event.md";
+    private static final String RECURRING = "recipes.md";
 
     @Test
     void aMessageIsCancelledAndAnEventIsListedAsScheduled() throws Exception {
