@@ -57,7 +57,9 @@ public interface Tenants {
     /**
      * Checks the tenant of a delivered event, whose name may come from any producer. Asked for each delivery, outside
      * any transaction. An event of an unknown tenant fails like any other, and is never skipped. If this throws, the
-     * tenant is unavailable: its events wait, and use no attempts.
+     * tenant is unavailable: its events wait, and use no attempts. If it throws for several tenants, the log names only
+     * one. If it hangs, that counts as a slow call of the consumer. The same holds for {@link #isRetired} and {@link
+     * #storeOf}.
      *
      * @param tenant a valid name
      * @return whether {@link #runAs} can enter it
@@ -95,6 +97,22 @@ public interface Tenants {
      * use it. It is called once for a transaction, also if a batch of events shares it. If it throws, the consumer is
      * not called, the transaction is rolled back and the event is kept.
      *
+     * <p>It is called for each transaction that begins during a consumer's call:
+     *
+     * <ul>
+     *   <li>In the inbox's transaction, it runs before the inbox's first statement. The inbox begins that transaction
+     *       inside the consumer's interceptors. If one of those uses the database, add {@code @Transactional} to the
+     *       consumer, so that the transaction begins earlier.
+     *   <li>In a transaction of {@code @Transactional} or of an EJB, on the consumer or on a bean that it calls, it
+     *       runs before that bean's method and CDI interceptors. An EJB that is declared only in {@code ejb-jar.xml}
+     *       gets the call only if it is the consumer itself.
+     *   <li>It also runs in transactions on other data sources, which then have two participants and need XA.
+     *   <li>It is not called for a {@code UserTransaction}. Call it yourself after {@code begin()}.
+     * </ul>
+     *
+     * <p>If {@code Inbox.process} joins a transaction that was prepared for another tenant, the outbox flushes and
+     * calls this method before the work, and again for the first tenant after it.
+     *
      * @param tenant the current tenant
      */
     default void afterBegin(String tenant) {}
@@ -102,6 +120,9 @@ public interface Tenants {
     /**
      * Finds the tenant of an event that carries none: one that is older than this bean, or from another producer.
      * Keep it fast, since it is also called on the connector's thread when a message arrives.
+     *
+     * <p>While an event without a tenant is kept, later events with its aggregate id and a derived tenant wait behind
+     * it, whichever tenant that is.
      *
      * @param event its attributes and headers
      * @return the same answer at each delivery; empty by default, so that the event fails and is kept

@@ -12,34 +12,37 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What needs Hibernate or PostgreSQL runs on servers, in integration-tests/servers/tenants. */
 class TenantGuidesTest {
     private static final String ON_SERVERS = "The tenants' WildFlyIT runs it, with Hibernate and PostgreSQL.";
-    private static final String OUTAGE = "Needs a tenant's database to fail or hang.";
 
     @RegisterExtension
-    static final Guide TENANTS = new Guide("tenants.md");
+    static final Guide TENANTS = new Guide("tenants.md", "", "## A tenant column");
 
     @RegisterExtension
-    static final Guide STATE =
-            new Guide("tenants/state.md").notRun("OUTBOX-340", OUTAGE).notRun("OUTBOX-352", OUTAGE);
-
-    @RegisterExtension
-    static final Guide TIMERS = new Guide("tenants/timers.md");
-
-    @RegisterExtension
-    static final Guide COLUMN = new Guide("tenants/column.md")
+    static final Guide COLUMN = new Guide("tenants.md", "## A tenant column", "## A schema per tenant")
             .notRun("class TenantResolver", ON_SERVERS)
             .notRun("@TenantId", ON_SERVERS)
             .notRun("hibernate.tenant_identifier_resolver", ON_SERVERS);
 
     @RegisterExtension
-    static final Guide ROW_SECURITY = new Guide("tenants/row-security.md")
+    static final Guide SCHEMA = new Guide("tenants.md", "## A schema per tenant", "## Row-level security")
+            .notRun("class TenantSchemas", ON_SERVERS)
+            .notRun("hibernate.multi_tenant_connection_provider", ON_SERVERS)
+            .notRun("outbox.table.schema", ON_SERVERS);
+
+    @RegisterExtension
+    static final Guide ROW_SECURITY = new Guide("tenants.md", "## Row-level security", "## Missing and unknown tenants")
             .notRun("CREATE POLICY", ON_SERVERS)
-            .notRun("ERROR: ", ON_SERVERS)
             .notRun("class SecuredTenants", ON_SERVERS)
             .notRun("shared-cache-mode", ON_SERVERS);
 
+    @RegisterExtension
+    static final Guide STATE = new Guide("tenants.md", "## Missing and unknown tenants", "");
+
+    @RegisterExtension
+    static final Guide TIMERS = new Guide("tenants/timers.md");
+
     @Test
     void anEventTravelsWithItsTenant() throws Exception {
-        try (Application shop = shop(TENANTS.java("derive("))
+        try (Application shop = shop(STATE.java("derive("))
                 .edit("Billing", "on(OrderPlaced event) {", """
                         on(OrderPlaced event, org.eeoutbox.EventMetadata metadata) {
                             System.out.println("billed for " + TenantContext.get().orElseThrow());
@@ -47,7 +50,7 @@ class TenantGuidesTest {
                                     .forEach((name, value) -> System.out.println(name + "=" + value));""")
                 .properties("outbox.source=/shop")
                 .deploy()) {
-            Output.assertThrown(TENANTS.block("text", "without a tenant"), () -> shop.call("Orders", "place", TEN));
+            Output.assertThrown(STATE.block("text", "without a tenant"), () -> shop.call("Orders", "place", TEN));
 
             shop.outbox().runAs("acme", () -> shop.call("Orders", "place", TEN));
             shop.outbox().relay();
@@ -82,7 +85,7 @@ class TenantGuidesTest {
 
             shop.startNode();
 
-            shop.assertPrinted(TENANTS.block("text", "OUTBOX-350"));
+            shop.assertPrinted(STATE.block("text", "OUTBOX-350"));
             shop.assertPrinted(STATE.block("text", "OUTBOX-339"));
             shop.assertRows("SELECT aggregateid FROM outbox_published ORDER BY 1", "acme/42", "initech/42");
             shop.assertRows("SELECT total FROM invoice", "10.00");
@@ -151,7 +154,7 @@ class TenantGuidesTest {
                 .edit(
                         "DatabaseTenants",
                         "implements Tenants {",
-                        "implements Tenants {\n" + Guide.quote("tenants/moving.md", "java", "storeOf"))
+                        "implements Tenants {\n" + Guide.quote("tenants/database.md", "java", "storeOf"))
                 .java("""
                         public class TenantDatabases {
                             static javax.sql.DataSource of(String tenant) {

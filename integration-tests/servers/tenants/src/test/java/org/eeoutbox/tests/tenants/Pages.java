@@ -13,12 +13,31 @@ final class Pages {
     private Pages() {}
 
     static List<String> blocks(String page, String language) {
+        return blocksIn(read(page), language);
+    }
+
+    /** The blocks between a heading, given without its hash signs, and the next heading. */
+    static List<String> blocks(String page, String heading, String language) {
+        String section = Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$(.*?)(^#+ |\\z)")
+                .matcher(read(page))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        return blocksIn(section, language);
+    }
+
+    private static List<String> blocksIn(String markdown, String language) {
+        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
+                .matcher(markdown)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    private static String read(String page) {
         try {
-            return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                    .matcher(Files.readString(Path.of("../../../docs", page)))
-                    .results()
-                    .map(block -> block.group(1))
-                    .toList();
+            return Files.readString(Path.of("../../../docs", page));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,18 +15,16 @@ class PagesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tenants.md          | ShopTenants TenantContext
-            tenants/column.md   | TenantResolver Invoice TenantListener MultitenantInvoice
-            tenants/schema.md   | TenantSchemas
+            tenants.md          | ShopTenants TenantContext TenantResolver Invoice TenantListener MultitenantInvoice \
+                                  TenantSchemas SecuredTenants Account Accounts
             tenants/database.md | DatabaseTenants TenantDatabases
             tenants/timers.md   | BillingTimer PartnerTenants
-            tenants/row-security.md | SecuredTenants Account Accounts
             """)
     void aPageShowsItsClassesWithTheirImports(String page, String classes) {
         assertThat(Pages.blocks(page, "java"))
                 .filteredOn(block -> block.startsWith("import "))
                 .zipSatisfy(
-                        List.of(classes.split(" ", -1)),
+                        List.of(classes.split(" +", -1)),
                         (block, name) -> assertThat(source(name))
                                 .content()
                                 .isEqualTo("package org.eeoutbox.examples.tenants;\n\n" + block));
@@ -41,6 +39,19 @@ class PagesTest {
                                 Path.of("src/test/java/org/eeoutbox/tests/tenants/app/DerivingTenants.java"))
                         .content()
                         .containsIgnoringWhitespaces(block));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COLUMN, TenantResolver, ''",
+        "ECLIPSELINK_COLUMN, TenantListener, ''",
+        "SCHEMA, TenantSchemas, outbox.table.schema=public",
+        "DATABASE, TenantDatabases, ''",
+        "ROW_SECURITY, shared-cache-mode, ''"
+    })
+    void aStyleFindsItsOwnSettings(Style style, String inUnit, String settings) {
+        assertThat(style.unitProperties()).contains(inUnit);
+        assertThat(style.settings().strip()).isEqualTo(settings);
     }
 
     @Test

@@ -16,21 +16,21 @@ import org.eeoutbox.tests.tenants.app.LedgerEjb;
 import org.eeoutbox.tests.tenants.app.PlainInvoice;
 import org.eeoutbox.tests.tenants.app.Secured;
 
-/** How the persistence unit keeps tenants apart, as its page in the manual sets it up. */
+/** How the persistence unit keeps tenants apart, as its section of the manual sets it up. */
 enum Style {
-    COLUMN("tenants/column.md", 0, Invoice.class),
-    ECLIPSELINK_COLUMN("tenants/column.md", 1, MultitenantInvoice.class),
-    SCHEMA("tenants/schema.md", 0, PlainInvoice.class),
-    DATABASE("tenants/database.md", 0, PlainInvoice.class),
-    ROW_SECURITY("tenants/row-security.md", 0, PlainInvoice.class);
+    COLUMN("tenants.md", "Hibernate", Invoice.class),
+    ECLIPSELINK_COLUMN("tenants.md", "EclipseLink", MultitenantInvoice.class),
+    SCHEMA("tenants.md", "A schema per tenant", PlainInvoice.class),
+    DATABASE("tenants/database.md", "A database per tenant", PlainInvoice.class),
+    ROW_SECURITY("tenants.md", "Row-level security", PlainInvoice.class);
 
     private final String page;
-    private final int xmlBlock;
+    private final String heading;
     private final Class<?> entity;
 
-    Style(String page, int xmlBlock, Class<?> entity) {
+    Style(String page, String heading, Class<?> entity) {
         this.page = page;
-        this.xmlBlock = xmlBlock;
+        this.heading = heading;
         this.entity = entity;
     }
 
@@ -39,11 +39,11 @@ enum Style {
     }
 
     String unitProperties() {
-        return Pages.blocks(page, "xml").get(xmlBlock);
+        return Pages.blocks(page, heading, "xml").get(0);
     }
 
     String settings() {
-        return String.join("", Pages.blocks(page, "properties"));
+        return String.join("", Pages.blocks(page, heading, "properties"));
     }
 
     List<Class<?>> beans() {
